@@ -38,6 +38,8 @@ const projects = {
     testTimeout: 40_000,
   },
   floods: { include: [floodTests], isolate: false, globalSetup, testTimeout: 40_000 },
+  // It needs nats-server, and waits most of its time.
+  cluster: { include: ["tests/nats/cluster.test.ts"], globalSetup },
   slow: { include: [`{src,tests}/${slowTests}`], globalSetup },
 };
 

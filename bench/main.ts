@@ -12,6 +12,7 @@ const groups = new Map<string, () => Promise<{ run(options: BenchOptions): Promi
   ["page", () => import("./page.ts")],
   ["attacks", () => import("./attacks.ts")],
   ["beliefs", () => import("./beliefs.ts")],
+  ["villages", () => import("./villages.ts")],
 ]);
 
 const { names, options, meshRole } = readCommandLine();

@@ -16,6 +16,7 @@ import {
   joinTables,
   type ViewsOf,
 } from "./nara/runtime/service-api.ts";
+import { inviterIn } from "./nara/services/friends/invitation.ts";
 import type { ServiceCommands } from "./nara/services/service-list.ts";
 import type { NaraView } from "./nara/view/view-parts.ts";
 
@@ -36,6 +37,8 @@ export interface NaraOptions<Own = never> {
   /** Soul and name of a nara that lived before. Without them, a new nara is born. */
   readonly soul?: string;
   readonly name?: string;
+  /** The code of an invitation. A new nara then joins the village of the inviter. It still has to accept. */
+  readonly invitation?: string;
   /** Keeps friends, letters and a sealed copy of the note while the program does not run. */
   readonly device?: DeviceStore;
   /** Your own services. Their parts of the view and their commands are added to the nara. */
@@ -74,6 +77,7 @@ export async function createNara<Own extends Service = never>(
     keyPair: crypto.keyPair(identity.soul.seed),
     plazaUrl: socketUrl("mqtt", server),
     relayUrl: socketUrl("tunnel", server),
+    invitedBy: inviterIn(options.invitation),
     WebSocket: await findWebSocket(),
     clock,
     random,

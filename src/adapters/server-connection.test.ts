@@ -2,36 +2,82 @@ import { expect, test } from "vitest";
 import { createListeners } from "../nara/base/listeners.ts";
 import { createInMemoryPlaza } from "../nara/testing/in-memory-plaza.ts";
 import { createVirtualClock } from "../nara/testing/virtual-clock.ts";
-import { subscribingAfterWelcome } from "./server-connection.ts";
+import type { TunnelEnd } from "./mesh/tunnel-client.ts";
+import { plazaAfterWelcome } from "./server-connection.ts";
 
-/** Connects and subscribes. @param address that of the tunnel; "" before its first welcome */
-async function subscribe(address: string) {
+/** @param address that of the tunnel; "" before its first welcome */
+async function connect(address: string) {
   const clock = createVirtualClock();
   const changes = createListeners<void>();
-  const mesh = { address: () => address, onChange: changes.add };
-  const plaza = subscribingAfterWelcome(createInMemoryPlaza({ clock }).plaza, mesh, clock);
-  const link = plaza.connect({ clientId: "alice", onOpen() {}, onFrame() {}, onClosed() {} });
-  await clock.pass({ ms: 10 });
-  const state = { isSubscribed: false };
-  void link.subscribe("nara/#").then((isSubscribed) => Object.assign(state, { isSubscribed }));
+  const villages = [createInMemoryPlaza({ clock }).plaza, createInMemoryPlaza({ clock }).plaza];
+  const plazaIn = (village: number) => villages[village - 1] ?? expect.fail("no such village");
+  let village = 1;
+  let lastEnd: TunnelEnd = "lost";
+  const mesh = {
+    ...{ address: () => address, village: () => village, onChange: changes.add },
+    ...{ trouble: () => "no tunnel", lastEnd: () => lastEnd },
+  };
+  const noticed: string[] = [];
+  const link = plazaAfterWelcome(plazaIn, mesh, clock).connect({
+    clientId: "alice",
+    onOpen: () => void noticed.push("open"),
+    onFrame: ({ topic }) => void noticed.push(topic),
+    onClosed: () => void noticed.push("closed"),
+  });
   await clock.pass({ seconds: 4 });
-  return { clock, changes, state };
+  const welcomeTo = async (named: number): Promise<void> => {
+    [address, village] = ["relay.example:7500", named];
+    changes.notify();
+    await clock.pass({ seconds: 1 });
+  };
+  const refuse = async (how: TunnelEnd): Promise<void> => {
+    lastEnd = how;
+    changes.notify();
+    await clock.pass({ seconds: 1 });
+  };
+  return { clock, plazaIn, link, noticed, welcomeTo, refuse };
 }
 
-test("a nara hears nothing on the plaza before the relay has welcomed or refused it", async () => {
-  const { clock, changes, state } = await subscribe("");
-  expect(state.isSubscribed).toBe(false);
-  changes.notify();
-  await clock.pass({ ms: 10 });
-  expect(state.isSubscribed).toBe(true);
+test("a nara joins the village that the relay names, and none before", async () => {
+  const { clock, plazaIn, link, noticed, welcomeTo } = await connect("");
+  expect(noticed).toEqual([]);
+  await welcomeTo(2);
+  void link.subscribe("nara/#");
+  for (const village of [1, 2]) {
+    const bob = plazaIn(village).connect({
+      clientId: "bob",
+      onOpen() {},
+      onFrame() {},
+      onClosed() {},
+    });
+    await clock.pass({ seconds: 1 });
+    bob.publish(`nara/village-${village}`, new Uint8Array(), 0);
+  }
+  await clock.pass({ seconds: 1 });
+  expect(noticed).toEqual(["open", "nara/village-2"]);
 });
 
-test("a relay that never answers does not keep a nara from the plaza", async () => {
-  const { clock, state } = await subscribe("");
-  await clock.pass({ seconds: 7 });
-  expect(state.isSubscribed).toBe(true);
+test("a relay that is late does not keep a nara from the plaza, but can call it away", async () => {
+  const { clock, noticed, welcomeTo } = await connect("");
+  await clock.pass({ seconds: 57 });
+  expect(noticed).toEqual(["open"]);
+  await welcomeTo(2);
+  expect(noticed).toEqual(["open", "closed"]);
 });
+
+test.for([
+  ["lost", []],
+  ["put off", ["closed"]],
+  ["refused", ["open"]],
+] as const)(
+  "if its first tunnel is %s, a nara notices of the first village: %j",
+  async ([how, state]) => {
+    const { noticed, refuse } = await connect("");
+    await refuse(how);
+    expect(noticed).toEqual(state);
+  },
+);
 
 test("a nara that has had a welcome does not wait", async () => {
-  expect((await subscribe("relay.example:7500")).state.isSubscribed).toBe(true);
+  expect((await connect("relay.example:7500")).noticed).toEqual(["open"]);
 });

@@ -1,13 +1,22 @@
 /** Connects a nara to a server: to its relay, and to its plaza or another one. */
-import type { Cancel, Clock, KeyPair, Plaza, Ports } from "../nara/base/ports.ts";
+import type {
+  Cancel,
+  Clock,
+  KeyPair,
+  Plaza,
+  PlazaClosed,
+  PlazaLink,
+  Ports,
+} from "../nara/base/ports.ts";
 import type { CurrentTexts } from "../nara/base/texts.ts";
 import { waitAtMost } from "../nara/base/wait-at-most.ts";
 import type { Identity } from "../nara/identity/identity.ts";
+import { firstVillage } from "../tunnel/handshake.ts";
 import { createTunnelClient, type TunnelClient } from "./mesh/tunnel-client.ts";
 import { noMesh } from "./no-mesh.ts";
 import { withNewClientIds } from "./plaza/client-ids.ts";
 import { createWebSocketPlaza } from "./plaza/mqtt-web-socket.ts";
-import { connectToVillage } from "./plaza/village-connection.ts";
+import { connectOnWebsite } from "./plaza/village-connection.ts";
 
 export interface ServerConnectionParts extends Pick<Ports, "clock" | "random"> {
   readonly identity: Identity;
@@ -19,7 +28,9 @@ export interface ServerConnectionParts extends Pick<Ports, "clock" | "random"> {
   /** `ws://…/tunnel` or `wss://…/tunnel`; "" for none. */
   readonly relayUrl: string;
   /** The plaza is the village of a website. */
-  readonly isInVillage?: boolean;
+  readonly isOnWebsite?: boolean;
+  /** The name of the friend who has invited this nara. A new nara joins its village. */
+  readonly invitedBy?: string | undefined;
   /** The default is the global one, which Node 20 does not have. */
   readonly WebSocket?: typeof WebSocket;
 }
@@ -31,6 +42,8 @@ export interface ServerConnection {
 
 const noRelay: TunnelClient = {
   ...noMesh,
+  village: () => firstVillage,
+  lastEnd: () => "refused",
   guides: () => [],
   reconnectNow: () => {},
   stop: () => {},
@@ -41,58 +54,128 @@ export function connectToServer(parts: ServerConnectionParts): ServerConnection 
   const { name, id } = identity;
   const openSocket = (url: string, protocols: string | string[]): WebSocket =>
     new (parts.WebSocket ?? WebSocket)(url, protocols);
-  const plazaAlone = createWebSocketPlaza({ url: plazaUrl, texts: parts.texts, openSocket });
-  if (parts.isInVillage) return connectToVillage(plazaAlone, noRelay);
-  if (relayUrl === "") return { plaza: withNewClientIds(plazaAlone), mesh: noRelay };
+  const plazaAt = (url: string) => createWebSocketPlaza({ url, texts: parts.texts, openSocket });
+  if (parts.isOnWebsite) return connectOnWebsite(plazaAt(plazaUrl), noRelay);
+  if (relayUrl === "") return { plaza: withNewClientIds(plazaAt(plazaUrl)), mesh: noRelay };
+  const isPlazaOfServer = new URL("/", plazaUrl).href === new URL("/", relayUrl).href;
   const mesh = createTunnelClient({
     clock,
     random,
     url: relayUrl,
     openSocket,
     identity: { name, id, keyPair },
+    inVillage: isPlazaOfServer ? { near: parts.invitedBy ?? "" } : undefined,
   });
-  const plaza: Plaza = {
-    ...plazaAlone,
-    connect: (attempt) =>
-      plazaAlone.connect({
-        ...attempt,
-        onOpen: () => {
-          // The nara announces its mesh address now, so others must be able to call it there.
-          mesh.reconnectNow();
-          attempt.onOpen();
-        },
-      }),
-  };
-  const isPlazaOfServer = new URL("/", plazaUrl).href === new URL("/", relayUrl).href;
+  const plazaIn = (village: number): Plaza =>
+    // The nara announces its mesh address when the plaza opens, so others must be able to call it there.
+    withOpenListener(plazaAt(urlOfVillage(plazaUrl, village)), mesh.reconnectNow);
   // At the server, two clients may have the same id (src/server/plaza/client-session.ts).
-  if (isPlazaOfServer) return { plaza: subscribingAfterWelcome(plaza, mesh, clock), mesh };
-  // The residents of the server know nobody at another plaza.
-  return { plaza: withNewClientIds(plaza), mesh: { ...mesh, guides: () => [] } };
+  if (isPlazaOfServer) return { plaza: plazaAfterWelcome(plazaIn, mesh, clock), mesh };
+  // The server and its residents know nobody at another plaza.
+  const { findOwners: _, ...withoutVillages } = mesh;
+  return {
+    plaza: withNewClientIds(plazaIn(firstVillage)),
+    mesh: { ...withoutVillages, guides: () => [] },
+  };
 }
 
-/** After this time, the nara subscribes without a welcome. A relay needs up to three seconds to check a name. */
-const maxWaitForWelcomeMs = 10_000;
+function urlOfVillage(plazaUrl: string, village: number): string {
+  if (village === firstVillage) return plazaUrl;
+  const url = new URL(plazaUrl);
+  url.searchParams.set("village", String(village));
+  return url.href;
+}
+
+const withOpenListener = (plaza: Plaza, listener: () => void): Plaza => ({
+  ...plaza,
+  connect: (attempt) =>
+    plaza.connect({
+      ...attempt,
+      onOpen() {
+        listener();
+        attempt.onOpen();
+      },
+    }),
+});
 
 /**
- * The same plaza, whose subscriptions wait until the relay has answered. Its welcome names the guides, and
- * a nara without guides would believe everybody (docs/explanation/trust-and-life.md).
+ * After this time, the plaza of the first village opens without a welcome. An overloaded relay is slow, and would get
+ * much more work if its whole crowd met there.
  */
-export function subscribingAfterWelcome(
-  plaza: Plaza,
-  mesh: Pick<TunnelClient, "address" | "onChange">,
+const maxWaitForWelcomeMs = 60_000;
+
+/**
+ * The plaza of the nara's village. It opens when the relay has answered: its welcome names the village and the guides,
+ * and a nara without guides would believe everybody (docs/explanation/trust-and-life.md). To save time, it connects
+ * to the likeliest village meanwhile. For a nara that must do without a tunnel, it is the plaza of the first village.
+ */
+export function plazaAfterWelcome(
+  plazaIn: (village: number) => Plaza,
+  mesh: Pick<TunnelClient, "address" | "village" | "trouble" | "lastEnd" | "onChange">,
   clock: Pick<Clock, "after">,
 ): Plaza {
   const waitForRelay = async (): Promise<void> => {
+    if (mesh.address() !== "" || mesh.lastEnd() === "refused") return;
     let stopListening!: Cancel;
     const changed = new Promise<void>((resolve) => {
-      stopListening = mesh.onChange(resolve);
+      stopListening = mesh.onChange(() => {
+        if (mesh.address() !== "" || mesh.lastEnd() !== "lost") resolve();
+      });
     });
     await waitAtMost(clock, maxWaitForWelcomeMs, changed);
     stopListening();
   };
-  return subscribingAfter(plaza, async () => {
-    if (mesh.address() === "") await waitForRelay();
-  });
+
+  const connect: Plaza["connect"] = (attempt) => {
+    let state: "waiting" | "open" | "closed" = "waiting";
+    let village = mesh.village();
+    let refusal: PlazaClosed | undefined;
+    const join = (wanted: number): PlazaLink =>
+      plazaIn(wanted).connect({
+        ...attempt,
+        async onOpen() {
+          await waitForRelay();
+          if (wanted !== village || state !== "waiting") return;
+          if (mesh.address() === "" && mesh.lastEnd() === "put off") {
+            refusal = { reason: mesh.trouble(), isRefused: true };
+            return link.close();
+          }
+          state = "open";
+          attempt.onOpen();
+        },
+        onClosed(closed) {
+          if (wanted !== village) return;
+          end();
+          attempt.onClosed(refusal ?? closed);
+        },
+      });
+    const end = (): void => {
+      state = "closed";
+      stopFollowing();
+    };
+    const stopFollowing = mesh.onChange(() => {
+      if (mesh.village() === village) return;
+      const wrong = link;
+      // If the nara has subscribed already, it learns that the plaza has closed, and connects again.
+      if (state === "waiting") {
+        village = mesh.village();
+        link = join(village);
+      }
+      void wrong.close();
+    });
+    let link = join(village);
+    return {
+      subscribe: (filter) => link.subscribe(filter),
+      publish: (...message) => link.publish(...message),
+      ping: async () => link.ping?.(),
+      whenRead: async () => link.whenRead?.(),
+      close() {
+        end();
+        return link.close();
+      },
+    };
+  };
+  return { address: plazaIn(firstVillage).address, connect };
 }
 
 /** The same plaza, whose subscriptions wait. A nara publishes nothing before it has subscribed. */

@@ -79,7 +79,8 @@ export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
       return neighbour === undefined ? undefined : toMeshNeighbour(neighbour);
     },
     neighbours: () => presence.neighbours().map(toMeshNeighbour),
-    acquaintances: () => listAcquaintances(runtime),
+    acquaintances: () =>
+      listAcquaintances(runtime).filter(({ name }) => services.guides.isChecked(name)),
     onSignOfLife: presence.signOfLife,
     onZine: gossip.countExchange,
     zineContents: gossip.zineContents,

@@ -17,6 +17,7 @@ import { createCoordinates } from "./services/coordinates/coordinates.ts";
 import { createFriends } from "./services/friends/friends.ts";
 import { createDirectMessages, type DirectMessages } from "./services/gossip/direct.ts";
 import { createGossip, type Gossip } from "./services/gossip/gossip.ts";
+import type { Guides } from "./services/guides/guides.ts";
 import { createGuides } from "./services/guides/guides.ts";
 import { createPlazaExchange } from "./services/memories-over-plaza/plaza-exchange.ts";
 import { createOneDevice } from "./services/one-device/one-device.ts";
@@ -55,6 +56,7 @@ export interface NaraServicesParts {
 }
 
 export interface NaraServices {
+  readonly guides: Guides;
   readonly presence: Presence;
   readonly postcards: Postcards;
   readonly checkpoints: Checkpoints;
@@ -195,6 +197,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
 
   return {
     presence,
+    guides,
     postcards,
     checkpoints,
     stash,

@@ -9,16 +9,16 @@ import { createSystemClock } from "../adapters/clock.ts";
 import { createNodeCrypto, createServerCrypto } from "../adapters/crypto/server-crypto.ts";
 import { createSystemRandom } from "../adapters/random.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
-import type { Log, Plaza, Ports } from "../nara/base/ports.ts";
+import type { Log, Ports } from "../nara/base/ports.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { MemoryProfile } from "../nara/identity/memory-mode.ts";
 import type { Service } from "../nara/runtime/service.ts";
+import { firstVillage } from "../tunnel/handshake.ts";
 import type { ServerContext } from "./base/context.ts";
-import { limits } from "./base/limits.ts";
 import { createWarn } from "./base/log.ts";
 import { createMetrics } from "./base/metrics.ts";
-import { createMemoryBus } from "./cluster/memory-bus.ts";
-import { connectToNats } from "./cluster/nats-bus.ts";
+import { createCensus } from "./cluster/census.ts";
+import { openCluster } from "./cluster/cluster.ts";
 import { watchBlocklist } from "./entry/blocklist.ts";
 import { readCertificate, renewCertificate } from "./entry/certificate.ts";
 import { hostAndPort, listenOn } from "./entry/listen.ts";
@@ -26,21 +26,28 @@ import { createRequestRules } from "./entry/request-rules.ts";
 import type { SourceLimits } from "./entry/source.ts";
 import { createSources } from "./entry/sources.ts";
 import type { Options } from "./options/options.ts";
-import { createPlaza } from "./plaza/plaza.ts";
+import { openBridge } from "./plaza/bridge.ts";
+import { createHomes } from "./plaza/homes.ts";
 import { createTcpServer } from "./plaza/tcp-server.ts";
 import { openUplink } from "./plaza/uplink.ts";
+import type { VillageResidents } from "./plaza/villages.ts";
 import { createVillages } from "./plaza/villages.ts";
 import { openInternetOf } from "./relay/open-internet.ts";
 import { createPushEgress } from "./relay/push-egress.ts";
+import type { Relay } from "./relay/relay.ts";
 import { createRelay } from "./relay/relay.ts";
 import { resolveHost } from "./relay/resolve.ts";
-import { prepareResidents } from "./residents/main-residents.ts";
+import { createBells } from "./residents/bells.ts";
+import { readEarlierFiles } from "./residents/earlier-files.ts";
+import { openEmbeddedNaras } from "./residents/embedded-naras.ts";
+import { createHeapGuard, watchHeap } from "./residents/heap-guard.ts";
+import type { OwnResidents } from "./residents/own-residents.ts";
+import { prepareResidents } from "./residents/own-residents.ts";
 import { openPostOffice } from "./residents/post-office.ts";
 import { openPushNotifier } from "./residents/push-notifier.ts";
 import { chooseResidents } from "./residents/resident-souls.ts";
 import type { Resident } from "./residents/residents.ts";
-import { startVillageResidents, villageMemory } from "./residents/village-residents.ts";
-import { openStore } from "./store/data-folder.ts";
+import { startWebsiteResidents, websiteMemory } from "./residents/website-residents.ts";
 import { openPatCounter } from "./web/pats.ts";
 import { createStaticPages } from "./web/static-pages.ts";
 import { startWebApis } from "./web/web-apis.ts";
@@ -101,15 +108,20 @@ async function startParts(
   const certificate = certificateFiles && must(readCertificate(certificateFiles));
 
   // What the server keeps, and how it reaches other servers.
-  const store = must(await openStore(context, options.dataDir, options.isDataDirNamed));
-  atStop(store.close);
+  const { store, bus, leases, close } = must(await openCluster(context, options));
+  atStop(close);
+  const isInCluster = options.nats.length > 0;
+  const census = createCensus(context.clock, bus);
+  atStop(census.stop);
   const souls = must(
-    await chooseResidents({ ...context, options, defaultFile: options.soulsFile }),
+    await chooseResidents({
+      ...context,
+      options,
+      defaultFile: options.soulsFile,
+      shared: isInCluster ? { ...context, store } : undefined,
+    }),
   );
   atStop(souls.release);
-  const urls = options.bus;
-  const bus = urls.length === 0 ? createMemoryBus() : must(await connectToNats({ urls, log }));
-  atStop(bus.close);
 
   // Who may come in, and how much.
   const blocklist = watchBlocklist(options.blocklist, log);
@@ -121,6 +133,27 @@ async function startParts(
   const shared = { ...context, store, bus, blocklist, sources, rules };
 
   // Where naras meet.
+  const remote = { urls: options.plaza, insecure: options.plazaInsecure };
+  const uplink = remote.urls.length === 0 ? undefined : must(await openUplink(context, remote));
+  const villages = createVillages({
+    ...shared,
+    leases,
+    census,
+    websites: embedOn.map((website) => new URL(website).hostname),
+    uplinkOf: (village) =>
+      (village === firstVillage ? uplink : undefined) ??
+      (isInCluster ? openBridge(bus, village) : undefined),
+    async startResidents(village, plaza): Promise<VillageResidents> {
+      if (typeof village === "number") return residents.start(village, plaza);
+      const create = (identity: Identity, ports: Ports) =>
+        createResident(identity, ports, websiteMemory, []);
+      return startWebsiteResidents({ ...context, create }, plaza);
+    },
+  });
+  atStop(villages.stop);
+  const homes = createHomes({ store, villages, villageSize: options.villageSize });
+
+  // The residents, and what they do for visitors.
   const sendPush =
     mesh &&
     createPushEgress({
@@ -131,38 +164,35 @@ async function startParts(
     });
   const notifier = sendPush && (await openPushNotifier({ ...shared, publicUrl, send: sendPush }));
   const pats = openPatCounter(shared);
-  const postOffice = openPostOffice({ store, notifier, takePats: ({ key }) => pats.take(key) });
-  const create =
-    (memory: MemoryProfile, ...services: readonly (() => Service)[]) =>
-    (identity: Identity, ports: Ports) =>
-      createResident(
-        identity,
-        ports,
-        memory,
-        services.map((one) => one()),
-      );
-  const residents = must(
+  const earlier = readEarlierFiles(souls.file, log);
+  const embeddedNaras = await openEmbeddedNaras({ store, bus, homes }, earlier.looks);
+  const postOffice = openPostOffice({
+    store,
+    notifier,
+    bells: createBells(bus, homes),
+    lookUp: embeddedNaras.lookUp,
+    takePats: ({ key }) => pats.take(key),
+  });
+  const residents: OwnResidents = must(
     await prepareResidents({
-      ...shared,
-      options,
-      souls,
-      create: create(options.memoryMode, postOffice),
+      ...{ ...shared, options, souls, homes, embeddedNaras },
+      earlierSummaries: earlier.summaries,
+      relay: () => relay,
+      create: (village, ...nara) => createResident(...nara, [postOffice(village)]),
     }),
   );
-  const remote = { urls: options.plaza, insecure: options.plazaInsecure };
-  const uplink = remote.urls.length === 0 ? undefined : must(await openUplink(context, remote));
-  const plaza = createPlaza(shared, { ...limits.plaza, village: "", uplink });
-  atStop(plaza.stop);
-  const villages = createVillages({
-    ...shared,
-    names: embedOn.map((website) => new URL(website).hostname),
-    startResidents: (village: Plaza) =>
-      startVillageResidents({ ...context, create: create(villageMemory) }, village),
-  });
-  atStop(villages.stop);
-  const relay =
+  const relay: Relay | undefined =
     mesh &&
-    createRelay({ ...shared, plaza }, { ...options, addressing: mesh, residents: residents.keys });
+    createRelay(
+      {
+        ...shared,
+        villages,
+        homes,
+        guidesOf: residents.guidesOf,
+        keyKnownToResidents: async (name) => (await embeddedNaras.lookUp(name))?.publicKey,
+      },
+      { ...options, addressing: mesh, residents: residents.keys },
+    );
   atStop(() => relay?.stop());
 
   // The ports.
@@ -171,13 +201,18 @@ async function startParts(
     pages,
     pats,
     tls: certificate?.secureContext,
-    admitToPlaza: (village, client) =>
-      village ? villages.admit(village, client) : plaza.admit(client),
+    admitToPlaza: villages.admit,
     admitTunnel: relay?.admit,
-    findNara: (name) => (blocklist.hasNara(name) ? undefined : residents.findNara(name)),
-    troubles: () => troublesOf({ plaza: plaza.trouble(), bus: bus.trouble() }),
+    findNara: async (name) => (blocklist.hasNara(name) ? undefined : embeddedNaras.find(name)),
+    troubles: () =>
+      troublesOf({ plaza: villages.first.trouble(), bus: bus.trouble(), store: store.trouble() }),
     metricsText: options.metrics
-      ? async () => context.metrics.text((await relay?.gauges()) ?? {})
+      ? () =>
+          context.metrics.text({
+            ...relay?.gauges(),
+            ...villages.gauges(),
+            ...census.gauges(),
+          })
       : undefined,
   });
   const listen = async (server: Server, port: number, optionToChange: string) => {
@@ -186,7 +221,11 @@ async function startParts(
   };
   const port = await listen(web, options.port, "--port");
   if (certificate !== undefined) renewCertificate(web as HttpsServer, certificate, log);
-  const tcp = createTcpServer(sources, (client) => plaza.admit(client, residents.recentMessagesOn));
+  const tcp = createTcpServer(sources, (client) => {
+    const seat = villages.seat(firstVillage, client.source);
+    if (seat.ok) client.onClose(seat.value.leave);
+    villages.first.admit(client, residents.recentMessagesOn);
+  });
   const tcpPort =
     options.plazaTcp === undefined
       ? undefined
@@ -195,10 +234,12 @@ async function startParts(
   const webApis = must(await startWebApis({ ...shared, host, port: options.api ?? 0, apis }));
   atStop(webApis.stop);
 
-  // The residents come last and leave first, after they have heard the chaus that still wait.
-  const stopResidents = await residents.start(plaza, relay);
-  atStop(() => stopResidents().then(residents.dump));
-  atStop(plaza.flush);
+  // The residents come last and leave first.
+  await souls.storeNewSouls();
+  villages.startHosting();
+  atStop(() => villages.stopHosting().then(residents.dump));
+  const guarded = { villages, memory: options.memoryMode, residents: residents.running };
+  atStop(watchHeap(createHeapGuard({ ...context, ...guarded })));
 
   const secure = certificate === undefined ? "" : "s";
   const shown = (port: number): string => hostAndPort(options.lanAddresses[0] ?? host, port);

@@ -19,6 +19,10 @@ const maxAddressLength = 255;
 export const directoryTarget = (name?: string): string =>
   name === undefined ? directoryPath : `${directoryPath}?name=${encodeURIComponent(name)}`;
 
+/** Asks to which keys these names belong. */
+export const ownersTarget = (names: readonly string[]): string =>
+  `${directoryPath}?owners=${names.map(encodeURIComponent).join()}`;
+
 export const directoryText = (listed: readonly MeshHint[]): string =>
   JSON.stringify({
     naras: listed.map(({ name, publicKey, meshIp }) => ({ name, key: publicKey, address: meshIp })),

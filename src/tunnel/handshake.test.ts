@@ -94,16 +94,20 @@ test("invalid handshake messages are refused and never throw", () => {
   expect(readAnswer(`{"version":1${" ".repeat(5_000)}}`, challenge, nowMs).ok).toBe(false);
 });
 
-test("a welcome names the nara's address and its guides", () => {
+test("a welcome names the nara's address, its village and its guides", () => {
   const guide = { name: "\u{20000}".repeat(63), publicKey: encodeBase64(alice.keyPair.publicKey) };
-  const welcome = { address: `${"x".repeat(250)}:7500`, guides: new Array(8).fill(guide) };
+  const welcome = {
+    address: `${"x".repeat(250)}:7500`,
+    village: 3,
+    guides: new Array(8).fill(guide),
+  };
   expect(readWelcome(welcomeText(welcome))).toEqual({ ok: true, value: welcome });
   const { address } = welcome;
   const invalid = [{ name: "bob", key: "short" }, { name: "bob" }, null, 7];
   for (const guides of [undefined, "bob", invalid]) {
     expect(readWelcome(JSON.stringify({ version: 1, address, guides }))).toEqual({
       ok: true,
-      value: { address, guides: [] },
+      value: { address, village: 1, guides: [] },
     });
   }
 });

@@ -25,6 +25,16 @@ export const addressKeptMs = 30_000;
 /** A name of 63 code points with 4 bytes each and a host of 255 characters fit easily. */
 export const maxHandshakeBytes = 4 * 1024;
 const nonceBytes = 32;
+/** Go naras live there, and all naras of a server that has few. */
+export const firstVillage = 1;
+
+/** Where a nara wants to live. Only a nara that is new to the server has a say. */
+export interface VillageWish {
+  /** The village in which it has lived since its start; 0 for none. */
+  readonly village: number;
+  /** The name of the friend who has invited it; "" for none. */
+  readonly near: string;
+}
 
 export interface Challenge {
   /** 32 random bytes for this challenge only. */
@@ -41,12 +51,16 @@ export interface ChallengeAnswer {
   readonly publicKey: Uint8Array;
   /** The signature. Verify it before you believe anything in the answer. */
   readonly claim: SignatureClaim;
+  /** Undefined if the nara does not use the plaza of this server, or knows no villages. */
+  readonly wish: VillageWish | undefined;
 }
 
 export interface Welcome {
   /** The address at which others call the nara. The nara announces it as its mesh address. */
   readonly address: string;
-  /** Residents of the server. Older relays name none. */
+  /** Older relays have only the first one. */
+  readonly village: number;
+  /** The residents of that village. Older relays name none. */
   readonly guides: readonly Guide[];
 }
 
@@ -60,10 +74,11 @@ export interface TunnelIdentity {
 export const challengeText = ({ nonce, host, timeMs }: Challenge): string =>
   JSON.stringify({ versions: [tunnelVersion], nonce: encodeBase64(nonce), host, time: timeMs });
 
-export const welcomeText = ({ address, guides }: Welcome): string =>
+export const welcomeText = ({ address, village, guides }: Welcome): string =>
   JSON.stringify({
     version: tunnelVersion,
     address,
+    village,
     guides: guides.slice(0, maxGuides).map(({ name, publicKey }) => ({ name, key: publicKey })),
   });
 
@@ -79,6 +94,7 @@ export function answerChallenge(
   identity: TunnelIdentity,
   calledHost: string,
   nowMs: number,
+  wish?: VillageWish,
 ): Outcome<string> {
   const message = readObject(text);
   const { versions, nonce, host, time } = message ?? {};
@@ -103,7 +119,7 @@ export function answerChallenge(
   const signature = encodeBase64(
     identity.keyPair.sign(utf8(signedText({ nonce, host, time, name, id, key }))),
   );
-  return accept(JSON.stringify({ version: tunnelVersion, name, id, key, signature }));
+  return accept(JSON.stringify({ version: tunnelVersion, name, id, key, signature, ...wish }));
 }
 
 /**
@@ -116,7 +132,7 @@ export function readAnswer(
   challenge: Challenge,
   nowMs: number,
 ): Outcome<ChallengeAnswer> {
-  const { version, name, id, key, signature } = readObject(text) ?? {};
+  const { version, name, id, key, signature, village, near } = readObject(text) ?? {};
   if (version !== tunnelVersion) return refuse(`this relay speaks version ${tunnelVersion}`);
   if (
     typeof name !== "string" ||
@@ -142,13 +158,24 @@ export function readAnswer(
       key,
     }),
   );
-  return accept({ name, id, publicKey, claim: { publicKey, message, signature: signatureBytes } });
+  const wish = isCount(village) && typeof near === "string" ? { village, near } : undefined;
+  return accept({
+    name,
+    id,
+    publicKey,
+    wish,
+    claim: { publicKey, message, signature: signatureBytes },
+  });
 }
 
 export function readWelcome(text: string): Outcome<Welcome> {
-  const { version, address, guides } = readObject(text) ?? {};
+  const { version, address, village, guides } = readObject(text) ?? {};
   return version === tunnelVersion && typeof address === "string" && address.length <= 255
-    ? accept({ address, guides: readGuides(guides) })
+    ? accept({
+        address,
+        village: (isCount(village) && village) || firstVillage,
+        guides: readGuides(guides),
+      })
     : refuse("the relay sent an invalid welcome");
 }
 
@@ -176,8 +203,9 @@ interface SignedFields {
 const signedText = ({ nonce, host, time, name, id, key }: SignedFields): string =>
   ["nara tunnel v1", nonce, host, time, name, id, key].join("\n");
 
-const isTime = (value: unknown): value is number =>
-  typeof value === "number" && Number.isSafeInteger(value) && value > 0;
+const isCount = (value: unknown): value is number =>
+  typeof value === "number" && Number.isSafeInteger(value) && value >= 0;
+const isTime = (value: unknown): value is number => isCount(value) && value > 0;
 
 function readObject(text: string): Readonly<Record<string, unknown>> | undefined {
   if (text.length > maxHandshakeBytes) return undefined;

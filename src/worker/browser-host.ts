@@ -93,15 +93,16 @@ async function createNaraMaker(
     publicKeyOf: ({ soul }) => encodeBase64(crypto.keyPair(soul.seed).publicKey),
     create(identity, settings, continuation) {
       const keyPair = crypto.keyPair(identity.soul.seed);
-      const { relayUrl } = settings;
+      const { relayUrl, invitedBy } = settings;
       const plazaUrl = settings.plazaUrl || configuredPlaza;
-      const isInVillage = settings.village !== "";
+      const isOnWebsite = settings.village !== "";
       const connection = connectToServer({
         identity,
         keyPair,
         plazaUrl,
         relayUrl,
-        isInVillage,
+        isOnWebsite,
+        invitedBy,
         texts,
         ...shared,
       });
@@ -117,7 +118,7 @@ async function createNaraMaker(
         ...continuation,
         device: createDeviceStore(values),
         // The readers of a website learn nothing about the machines of others.
-        host: isInVillage ? unknownHost : machine,
+        host: isOnWebsite ? unknownHost : machine,
         // Checkpoints are kept for a long time, and most pages are soon closed.
         checkpointSchedule: "when-asked",
         ports: { ...shared, crypto, ...connection, plaza },
@@ -127,7 +128,7 @@ async function createNaraMaker(
       setPublicWebApi(settings.publicWebApi);
       // The browser stores nothing about other readers.
       const kept = { nara, identity, clock: shared.clock };
-      const notes = isInVillage ? createValuesInMemory() : values;
+      const notes = isOnWebsite ? createValuesInMemory() : values;
       const visits = createVisits({ ...kept, values: notes });
       const reachesOthers = () => reachability.reachesOthers(nara);
       const outbox = createOutbox({ ...kept, texts, values: notes, reachesOthers });
@@ -143,7 +144,7 @@ async function createNaraMaker(
       };
       return {
         ...nara,
-        ...(isInVillage && { memories: () => eventsAboutItself(nara) }),
+        ...(isOnWebsite && { memories: () => eventsAboutItself(nara) }),
         commands: nara.runtime.commands,
         setPublicWebApi,
         visits,

@@ -23,17 +23,20 @@ const reloadedAtProtocol = "nara: reloaded at protocol";
  * @param workerName whose nara it is (worker-names.ts).
  * @param bringsNara the person may bring a nara from another device. So the host creates none.
  * @param language in which the nara makes its texts.
+ * @param invitation the code in the address of the page, if it has one.
  */
 export function connectToHost(
   workerName: string,
   bringsNara: boolean,
   language: Language,
+  invitation?: string,
 ): HostConnection {
   const link = createHostLink({
     clock: { after },
     locks: choosePageLocks(),
     origin: location.origin,
     bringsNara,
+    invitation,
     language,
     pageLock: `page ${[...crypto.getRandomValues(new Uint32Array(4))].join("-")}`,
     // Timers of hidden pages are slow, so these cannot tell whether a worker is silent.

@@ -49,6 +49,7 @@ export interface HostLinkParts {
   /** Different for every page. */
   readonly pageLock: string;
   readonly bringsNara: boolean;
+  readonly invitation?: string | undefined;
   readonly language: Language;
   /**
    * @param isLastSilent the last worker did not answer, so it may be frozen.
@@ -187,7 +188,7 @@ export function createHostLink(parts: HostLinkParts): HostLink {
   const sendHello = (pageLock: string): void => {
     if (worker === undefined) return;
     const { outlivesPages } = worker;
-    const { origin, bringsNara, language } = parts;
+    const { origin, bringsNara, invitation, language } = parts;
     worker.post({
       type: "hello",
       protocol: protocolVersion,
@@ -195,6 +196,7 @@ export function createHostLink(parts: HostLinkParts): HostLink {
       outlivesPages,
       origin,
       bringsNara,
+      invitation,
       language,
       copy,
     });

@@ -199,6 +199,7 @@ test("renaming makes a new seed and bond, and says chau under the old name", asy
   const [before, after] = host.naras.all;
   expect(before!.calls).toEqual(["start", "stop"]);
   expect(after!.identity).toMatchObject({ name: "diego", bondValid: true });
+  expect(after!.settings().invitedBy, "it stays in its village").toBe("zorro");
   expect(after!.identity.soul.seed).not.toEqual(seed);
   expect(profile.values.stored.get("soul")).toEqual({
     soul: after!.identity.soulText,

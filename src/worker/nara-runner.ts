@@ -12,6 +12,7 @@ import { waitAtMost } from "../nara/base/wait-at-most.ts";
 import { identityOf } from "../nara/identity/given-identity.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import { isGeneratedName } from "../nara/identity/names.ts";
+import { inviterIn } from "../nara/services/friends/invitation.ts";
 import type { NaraViewDelta } from "../nara/view/view-parts.ts";
 import { exportEvents, importEvents } from "./event-files.ts";
 import { type HostedNara, howToApply, type NaraMaker, startSettings } from "./hosted-nara.ts";
@@ -87,7 +88,10 @@ export interface NaraRunner {
   changeSetting(change: SettingChange): Promise<Outcome<void>>;
 }
 
-type StartingHello = Pick<Extract<ToHost, { type: "hello" }>, "origin" | "bringsNara" | "copy">;
+type StartingHello = Pick<
+  Extract<ToHost, { type: "hello" }>,
+  "origin" | "bringsNara" | "invitation" | "copy"
+>;
 
 /** What a nara takes along when it goes on here. */
 interface Continuation extends Partial<Pick<MovingNara, "life" | "memories">> {
@@ -133,6 +137,8 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
   let phase: Phase = { is: "stopped" };
   let isStarted = false;
   let origin = "";
+  /** A nara whose name is new to the server joins the village of the nara with this name. */
+  let invitedBy: string | undefined;
   /** Counts stops. Asynchronous work compares it, because it must not start a nara after a stop. */
   let stops = 0;
 
@@ -208,7 +214,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
 
   const startSettingsOf = (settings: Settings, villageVisit: VillageVisit | undefined) => {
     const village = villageVisit?.village ?? villageOf(parts.workerName);
-    return startSettings(settings, origin, parts.deviceGib, village);
+    return { ...startSettings(settings, origin, parts.deviceGib, village), invitedBy };
   };
 
   const copyOf = async ({ identity, nara, villageVisit }: Running): Promise<NaraCopy> => ({
@@ -291,6 +297,8 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
       if (old.is === "running") await stopNara(old, isSame);
       if (!keepsLock) old.unlock();
     }
+    // The server remembers villages by name, and a renamed nara wants to stay in its own.
+    invitedBy = replaced?.name ?? invitedBy;
     await run(next, unlock, stopsBefore, continuation);
     return accept(undefined);
   };
@@ -353,6 +361,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
       if (isStarted) return;
       isStarted = true;
       origin = hello.origin;
+      invitedBy = inviterIn(hello.invitation);
       const stopsBefore = stops;
       void queue.run(async () => {
         const waitsForNara = hello.bringsNara && (await store.read()).is === "none";

@@ -28,6 +28,8 @@ const hello = v.object({
   outlivesPages: v.boolean(),
   origin: webOrigin,
   bringsNara: v.boolean(),
+  // It comes from the address, so it may be too long.
+  invitation: v.optional(v.fallback(text, "")),
   language: v.picklist(Object.keys(textsByLanguage) as Language[]),
   copy: v.optional(v.object({ naraId: text, life: earlierLife, memories: memoryDump })),
 });

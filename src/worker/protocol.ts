@@ -68,6 +68,8 @@ export type ToHost =
       readonly origin: string;
       /** The person may bring a nara from another device, so do not create one. */
       readonly bringsNara: boolean;
+      /** The code of the invitation that the page shows. A new nara joins the village of the inviter. */
+      readonly invitation?: string | undefined;
       /** The host uses the language of the last hello for all its pages. */
       readonly language: Language;
       /** The latest one that the page got. */

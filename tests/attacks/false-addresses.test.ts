@@ -95,7 +95,7 @@ test("another signed answer of a guide does not count as its answer to /acquaint
   await clock.pass({ ms: 100 });
   const asked: string[] = [];
   mesh.join(bobsIp).serve(async ({ target }) => {
-    asked.push(target);
+    asked.push(target.replace(/\?.*/, ""));
     return other.value;
   });
   await clock.pass({ seconds: 40 });

@@ -6,6 +6,7 @@ import { expect, test } from "vitest";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/address.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { inventedNara } from "../support/invented-nara.ts";
@@ -24,7 +25,9 @@ async function createScene(author: "dave" | "mallory") {
     name,
     publicKey: encodeBase64(keysOf(name).publicKey),
   }));
-  const resident = (name: string) => join(name, { meshIp: ipOf(name), guides });
+  // With this memory, each round of zines reaches another guide.
+  const memory = memoryProfile("medium");
+  const resident = (name: string) => join(name, { meshIp: ipOf(name), guides, memory });
   const naras = {
     alice: resident("alice"),
     carol: resident("carol"),

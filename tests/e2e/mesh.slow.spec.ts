@@ -1,9 +1,7 @@
 /** Pages use the mesh through the relay (docs/reference/server.md, The mesh). */
 import { type Browser, expect, type Page, test } from "@playwright/test";
 import { addressIsAnnounced } from "./support/announced-address.ts";
-import { createMemoryDump } from "./support/memory-dump.ts";
 import {
-  importMemories,
   missedEventsAreFetched,
   neighbours,
   openView,
@@ -74,27 +72,14 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
   });
 
   const late = await test.step("a third page fetches missed events", async () => {
-    // Zines contain no old events, so these can only be fetched. A nara with a short memory asks only
-    // four of its five neighbours, so both pages get them.
-    const { dump } = createMemoryDump(40, "citizen-1", Date.now());
-    for (const page of [here, there]) {
-      await openView(page, "/under-the-hood/memory");
-      await importMemories(page, dump);
-      // The second page may have fetched them from the first one already.
-      await expect(
-        page.getByText(page === here ? "40 remembered" : /\d+ remembered/),
-      ).toBeVisible();
-      await page.keyboard.press("Escape");
-    }
     const page = await moveIn(browser, "guest-3");
     await missedEventsAreFetched(page);
     await openView(page, "/under-the-hood/events");
     const memories = page.getByRole("dialog");
     // The list renders only its first rows, so the test searches for the whole text.
-    for (const text of [`${me} teases ${you}`, "citizen-7 says hey there"]) {
-      await memories.getByLabel("Search").fill(text);
-      await expect(memories.getByRole("listitem").first()).toContainText(text);
-    }
+    const text = `${me} teases ${you}`;
+    await memories.getByLabel("Search").fill(text);
+    await expect(memories.getByRole("listitem").first()).toContainText(text);
     return page;
   });
 

@@ -1,19 +1,29 @@
-/** A real nats-server on a free port of 127.0.0.1, for tests. */
-import { existsSync } from "node:fs";
+/** Real NATS nodes with JetStream on free ports of 127.0.0.1, for tests. */
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { startProgram } from "../e2e/support/program.ts";
+import { freeRange } from "../server/support/server.ts";
 
 export interface NatsServer {
   /** `nats://127.0.0.1:port`. */
   readonly url: string;
   signal(name: NodeJS.Signals): void;
+  /** Starts a node that has ended again, with its port and its data. */
+  restart(): Promise<void>;
+  /** Kills the node, and deletes its data. */
   stop(): Promise<void>;
 }
 
-/** @param port the port of an earlier server. Without it, a free port is used. */
+export interface NatsCluster {
+  readonly urls: readonly string[];
+  readonly nodes: readonly NatsServer[];
+  stop(): Promise<void>;
+}
+
 export async function startNatsServer(
-  port = -1,
   options: readonly string[] = [],
+  hasJetStream = true,
 ): Promise<NatsServer> {
   // Debian installs servers into folders that are not in the PATH of ordinary users.
   const folders = [...(process.env.PATH ?? "").split(delimiter), "/usr/sbin", "/usr/local/sbin"];
@@ -21,15 +31,46 @@ export async function startNatsServer(
   if (command === undefined) {
     throw new Error("nats-server is not installed: apt-get install nats-server (or nats.io)");
   }
-  const ready = /client connections on 127\.0\.0\.1:(\d+)[\s\S]*Server is ready/;
-  const program = await startProgram(
-    command,
-    ["-a", "127.0.0.1", "-p", String(port), ...options],
-    ready,
+  const { first: port } = await freeRange();
+  const folder = mkdtempSync(join(tmpdir(), "nara-nats-"));
+  const jetStream = hasJetStream ? ["--jetstream", "--store_dir", folder] : [];
+  const all = ["-a", "127.0.0.1", "-p", String(port), ...jetStream, ...options];
+  const start = () => startProgram(command, all, /Server is ready/);
+  let program = await start();
+  let isKilled = false;
+  const signal = (name: NodeJS.Signals): void => {
+    if (!isKilled && program.pid !== undefined) process.kill(program.pid, name);
+    isKilled ||= name === "SIGKILL";
+  };
+  return {
+    url: `nats://127.0.0.1:${port}`,
+    signal,
+    async restart() {
+      await program.stop();
+      program = await start();
+      isKilled = false;
+    },
+    async stop() {
+      signal("SIGKILL");
+      await program.stop();
+      rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+    },
+  };
+}
+
+/** Three nodes. JetStream may not have elected its leader yet. */
+export async function startNatsCluster(): Promise<NatsCluster> {
+  const { first } = await freeRange();
+  const routes = [0, 1, 2].map((index) => `nats://127.0.0.1:${first + index}`);
+  const common = ["--cluster_name", "nara", "--routes", routes.join(",")];
+  const nodes = await Promise.all(
+    routes.map((route, index) =>
+      startNatsServer(["--name", `node-${index}`, "--cluster", route, ...common]),
+    ),
   );
   return {
-    url: `nats://127.0.0.1:${program.readyMatch[1]}`,
-    signal: (name) => void (program.pid && process.kill(program.pid, name)),
-    stop: program.stop,
+    urls: nodes.map(({ url }) => url),
+    nodes,
+    stop: async () => void (await Promise.all(nodes.map((node) => node.stop()))),
   };
 }

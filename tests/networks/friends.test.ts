@@ -67,6 +67,30 @@ test("a game takes one visit for each move, and no hand is shown before both hav
   });
 });
 
+test("the bell rings again for a minute, unless the mail is fetched", async () => {
+  let rings = 0;
+  const bells = {
+    ring: async () => {
+      rings += 1;
+      return false;
+    },
+    ringIn: () => () => {},
+  };
+  const { open, close, done, clock } = await startPostNetwork({ bells });
+  const ana = await open("ana");
+  const { code } = await done(ana.invite());
+  await close(ana);
+  const ben = await open("ben");
+  await done(ben.acceptInvitation(code));
+  await clock.pass({ minutes: 3 });
+  expect(rings).toBe(5);
+  await done(ben.writeLetter(ana.runtime.me.publicKey, "Hello, Ana!"));
+  await close(await open("ana"));
+  rings = 0;
+  await clock.pass({ minutes: 3 });
+  expect(rings).toBe(0);
+});
+
 test("a friend who is online gets a letter within seconds", async () => {
   const { open, done, ben, anaKey } = await invitedAndAccepted();
   const ana = await open("ana");

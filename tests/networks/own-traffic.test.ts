@@ -30,13 +30,14 @@ test("in two hours five naras with unusual names publish only messages that are 
   expect(faults).toEqual([]);
   const topics = new Set(
     broker.traffic.map(({ topic }) =>
-      topic.replace(/newspaper\/.*/, "newspaper").replace(/ledger\/[^/]+/, "ledger/…"),
+      topic.replace(/newspaper\/.*/, "newspaper").replace(/(ledger|peer)\/[^/]+/, "$1/…"),
     ),
   );
   expect([...topics].sort()).toEqual([
     "nara/ledger/…/request",
     "nara/ledger/…/response",
     "nara/newspaper",
+    "nara/peer/…",
     "nara/plaza/chau",
     "nara/plaza/hey_there",
     "nara/plaza/howdy",

@@ -14,7 +14,7 @@ import { createNetwork, onlineStates, seedOf } from "../support/network.ts";
 
 const fourNames = ["alice", "bob", "carol", "dave"];
 
-function createServer({ names = fourNames, hasGuides = true } = {}) {
+function createServer({ names = fourNames, hasGuides = true, isInCluster = false } = {}) {
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
   const { clock, broker, mesh } = network;
@@ -45,7 +45,13 @@ function createServer({ names = fourNames, hasGuides = true } = {}) {
     async start({ souls = "soul", joining = names.length, staggerMs = 400 } = {}) {
       const keys = keysOf(souls);
       const log = ({ text }: { readonly text: string }) => void logged.push(text);
-      backup = openBackup({ store, prefix: "main", clock, log, residents: keys });
+      backup = openBackup({
+        isInCluster,
+        store,
+        clock,
+        log,
+        residents: keys,
+      });
       broker.up();
       for (const address of pageAddresses) mesh.plugIn(address);
       residents = [];
@@ -115,6 +121,23 @@ test.each(["stop", "crash"] as const)(
     expect(uptimeMinutesOf([...fourNames, "erin"], all)).toEqual([25]);
   },
 );
+
+test("residents that another server takes over within a minute have not restarted", async () => {
+  const server = createServer({ isInCluster: true });
+  await server.start();
+  const page = server.openPage("erin");
+  await server.clock.pass({ minutes: 11 });
+  await server.write();
+  await server.crash();
+  await server.clock.pass({ seconds: 25 });
+  const all = [...(await server.start()), page];
+  await server.clock.pass({ minutes: 12 });
+  expect(restartsOf([...fourNames, "erin"], all)).toEqual([0]);
+  await server.stop();
+  const later = await server.start();
+  await server.clock.pass({ minutes: 1 });
+  expect(restartsOf(fourNames, later)).toEqual([1]);
+});
 
 test.each([{ hasGuides: true }, { hasGuides: false }])(
   "a night of downtime is no uptime, and no restart of a page that stays open (guides: $hasGuides)",

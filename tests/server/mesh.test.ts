@@ -59,7 +59,7 @@ describe("kinds of addresses", () => {
     const relay = await startRelay(["--mesh-ports", `${first}-${first}`]);
     onTestFinished(relay.stop);
     await relay.join("alice");
-    expect((await relay.shakeHands("bob")).outcome).toMatch(/^1013 \w/);
+    expect((await relay.shakeHands("bob")).outcome).toMatch(/^4503 \w/);
   });
 
   test("without ports, naras have addresses that work inside the server", async () => {
@@ -270,10 +270,9 @@ describe("calls", () => {
     expect(unsigned.status).toBe(401);
   });
 
-  test("/metrics counts tunnels, names, requests, bytes and refusals", async () => {
+  test("/metrics counts tunnels, addresses, requests, bytes and refusals", async () => {
     const names = [
       "tunnels",
-      "names",
       "addresses",
       "requests_total",
       "request_bytes_total",

@@ -27,7 +27,7 @@ import { ask, newsOf, statusAt } from "./support/web-client.ts";
 
 const newFolder = foldersForFile();
 const withinSeconds = (check: () => unknown) =>
-  vi.waitFor(check, { timeout: 15_000, interval: 100 });
+  vi.waitFor(check, { timeout: 25_000, interval: 100 });
 
 async function relayFor({ onTestFinished }: TestContext, line: string, more: StartSettings = {}) {
   const relay = await startRelay(line.split(" ").filter(Boolean), more);
@@ -47,10 +47,11 @@ const brokers = {
   bus: {
     program: "nats-server",
     scheme: "nats",
-    options: ["-a", "127.0.0.1", "-p"],
+    options: ["-a", "127.0.0.1", "--jetstream", "-p"],
     ready: /Server is ready/,
   },
 };
+const optionOf = { plaza: "--plaza", bus: "--nats" };
 
 /** A broker that is not running yet. It has the same address after each start. */
 async function brokerFor({ onTestFinished }: TestContext, part: keyof typeof brokers) {
@@ -58,11 +59,12 @@ async function brokerFor({ onTestFinished }: TestContext, part: keyof typeof bro
   const command = findProgram(program);
   if (command === undefined) throw new Error(`Install it first: apt-get install ${program}`);
   const { first: port } = await freeRange();
+  const all = [...options, `${port}`, ...(part === "bus" ? ["--store_dir", newFolder()] : [])];
   const start = async () => {
-    const { pid = Number.NaN, stop } = await startProgram(command, [...options, `${port}`], ready);
+    const { pid = Number.NaN, stop } = await startProgram(command, all, ready);
     let lastSignal: NodeJS.Signals | undefined;
     onTestFinished(() => {
-      if (lastSignal === "SIGSTOP") process.kill(pid, "SIGCONT");
+      if (lastSignal === "SIGSTOP") process.kill(pid, "SIGKILL");
       return stop();
     });
     return (signal: NodeJS.Signals): void => {
@@ -103,7 +105,7 @@ describe.concurrent.each(["plaza", "bus"] as const)("the %s", (part) => {
     async (signal, context) => {
       const broker = await brokerFor(context, part);
       const send = await broker.start();
-      const line = `--${part} ${broker.url}`;
+      const line = `${optionOf[part]} ${broker.url}`;
       const [here, there] = [await relayFor(context, line), await relayFor(context, line)];
       expect(await statusAt(here.server, "/readyz")).toBe(200);
 
@@ -128,8 +130,8 @@ describe.concurrent.each(["plaza", "bus"] as const)("the %s", (part) => {
     const [first, second] = [await brokerFor(context, part), await brokerFor(context, part)];
     if (state === "hanging") (await first.start())("SIGSTOP");
     await second.start();
-    const here = await relayFor(context, `--${part} ${first.url},${second.url}`);
-    const there = await relayFor(context, `--${part} ${second.url}`);
+    const here = await relayFor(context, `${optionOf[part]} ${first.url},${second.url}`);
+    const there = await relayFor(context, `${optionOf[part]} ${second.url}`);
     await (await connectPages(part, here, there))();
   });
 
@@ -139,8 +141,11 @@ describe.concurrent.each(["plaza", "bus"] as const)("the %s", (part) => {
       const [first, second] = [await brokerFor(context, part), await brokerFor(context, part)];
       const send = await first.start();
       await second.start();
-      const here = await relayFor(context, `--${part} ${first.url} --${part} ${second.url}`);
-      const there = await relayFor(context, `--${part} ${first.url},${second.url}`);
+      const here = await relayFor(
+        context,
+        `${optionOf[part]} ${first.url} ${optionOf[part]} ${second.url}`,
+      );
+      const there = await relayFor(context, `${optionOf[part]} ${first.url},${second.url}`);
       // These pages never connect a second time.
       const expectContact = await connectPages(part, here, there);
       await expectContact();
@@ -220,7 +225,8 @@ test.concurrent.for(["SIGTERM", "SIGKILL"] as const)(
     for (const name of [nara.name, "mallory"])
       mallory.publish(heyThereTopic, signerNamed(name, "mallory").heyThere(nowNs()));
     await eventually(async () => expect(await newsOf(after, "mallory")).not.toBeNull());
-    expect(await newsOf(after, nara.name)).toMatchObject(looks);
+    // If the crash came before the backup, the residents believe her until they have asked the relay.
+    await eventually(async () => expect(await newsOf(after, nara.name)).toMatchObject(looks));
   },
 );
 

@@ -189,7 +189,7 @@ describe("--log-format json", () => {
     const { code, stdout, stderr } = await runServer([
       "--log-format",
       "json",
-      "--bus",
+      "--nats",
       "nats://127.0.0.1:1",
     ]);
     expect(code).toBe(1);

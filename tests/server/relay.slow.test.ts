@@ -132,7 +132,7 @@ async function startTwoServers(
   const nats = await startNatsServer();
   onTestFinished(nats.stop);
   const start = async () => {
-    const relay = await startRelay(["--bus", nats.url, ...(await optionsOf())]);
+    const relay = await startRelay(["--nats", nats.url, ...(await optionsOf())]);
     onTestFinished(relay.stop);
     return relay;
   };
@@ -190,17 +190,16 @@ test.concurrent("without NATS each server serves its own naras, and new names wa
     await here.join("bob"),
     await there.join("carol"),
   ];
-  await nats.stop();
+  nats.signal("SIGKILL");
   expect(await alice.ask(bob.address)).toBe("200 bob");
   expect((await call(carol.address)).text).toBe("carol");
-  expect((await here.shakeHands("dora")).outcome).toMatch(/^1013 \w/);
+  const newcomer = here.join("dora");
   expect(await alice.ask(carol.address)).toMatch(/^(unreachable|timeout)/);
 
-  const restarted = await startNatsServer(Number(new URL(nats.url).port));
-  context.onTestFinished(restarted.stop);
+  await nats.restart();
   await context.expect
     .poll(() => alice.ask(carol.address), { timeout: 60_000, interval: 500 })
     .toBe("200 carol");
-  await here.join("dora");
+  await newcomer;
   expect((await here.shakeHands("carol", { keyOwner: "mallory" })).outcome).toMatch(/^1008 /);
 });

@@ -105,6 +105,9 @@ function kindFaults(topic: string, message: JsonFields, from: string): string[] 
     mustBe(/^\d{4}-[\dT:-]+(\.\d*[1-9])?Z$/.test(String(timestamp)), `timestamp ${timestamp}`);
     mustBe(isObject(payload) && payload.owner_id === message.from_id, "owner_id");
     mustBe(isSignature(signature), "unsigned");
+  } else if (topic === `nara/peer/${from}`) {
+    // The reference does not subscribe to this topic.
+    mustBe(Number.isInteger(message.echo), "no echo");
   } else {
     faults.push(`unknown topic ${topic}`);
   }

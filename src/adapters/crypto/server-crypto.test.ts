@@ -34,6 +34,12 @@ test("a signature is verified once, whether naras ask at the same time or later"
   expect(await crypto.verify([bad])).toEqual([false]);
 });
 
+test("a signature that was made in this process is not verified", async () => {
+  const crypto = createServerCrypto({ verify: async (claims) => claims.map(() => false) });
+  crypto.keyPair(new Uint8Array(32).fill(7)).sign(message);
+  expect(await crypto.verify([good, bad])).toEqual([true, false]);
+});
+
 test("the bytes of a valid signature prove nothing if they are divided differently", async () => {
   const crypto = createServerCrypto(noble);
   await crypto.verify([good]);

@@ -11,7 +11,8 @@ const beforeSeed = Buffer.from("302e020100300506032b657004220420", "hex");
 const publicKeyBytes = 32;
 
 /**
- * All naras of a server receive the same messages. So a signature is verified once for all of them.
+ * All naras of a server receive the same messages. So a signature is verified once for all of them, and not at
+ * all if one of them has made it.
  *
  * @param verifier decides about each signature that is new.
  */
@@ -32,7 +33,17 @@ export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
   };
 
   return {
-    keyPair,
+    keyPair(seed) {
+      const { publicKey, sign } = keyPair(seed);
+      return {
+        publicKey,
+        sign(message) {
+          const signature = sign(message);
+          valid.add(digestOf({ publicKey, message, signature }));
+          return signature;
+        },
+      };
+    },
     verify(claims) {
       const newClaims = new Map<string, SignatureClaim>();
       const digests = claims.map((claim) => {

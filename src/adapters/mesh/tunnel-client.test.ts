@@ -20,7 +20,7 @@ test("two browsers with the same soul close each other's tunnels at most about o
       send: (data: unknown) => {
         if (typeof data !== "string") return;
         opened += 1;
-        deliver(welcomeText({ address: "relay.example:7500", guides: [] }));
+        deliver(welcomeText({ address: "relay.example:7500", village: 1, guides: [] }));
         clock.after(100, () => {
           const closed = { code: 1008, reason: "opened again elsewhere" };
           socket.dispatchEvent(Object.assign(new Event("close"), closed));

@@ -8,8 +8,11 @@ import type { Guide, MeshHandler, MeshTransport } from "../../nara/base/mesh-tra
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
 import { createServing } from "../../nara/mesh/serving.ts";
+import { directoryTarget, ownersTarget } from "../../tunnel/directory.ts";
+import type { VillageWish } from "../../tunnel/handshake.ts";
 import {
   answerChallenge,
+  firstVillage,
   readWelcome,
   type TunnelIdentity,
   tunnelProtocol,
@@ -17,8 +20,8 @@ import {
 } from "../../tunnel/handshake.ts";
 import { createStreams, type Streams } from "../../tunnel/streams.ts";
 import {
+  createDirectoryReader,
   createNaraRequestMemory,
-  createTunnelHints,
   createTunnelLeaveChau,
   createTunnelSend,
   limitRunning,
@@ -28,12 +31,31 @@ import {
 const firstRetryMs = 1_000;
 const longestRetryMs = 60_000;
 
+/**
+ * Why there is no tunnel.
+ *
+ * | reason | meaning |
+ * |---|---|
+ * | lost | the relay has said nothing, so the next attempt may work |
+ * | put off | the relay has no room now |
+ * | refused | this nara must do without a tunnel |
+ */
+export type TunnelEnd = "lost" | "put off" | "refused";
+/** By the code of the close frame (docs/reference/tunnel.md §1). */
+const endOfCode: Readonly<Record<number, TunnelEnd>> = {
+  1013: "put off",
+  1008: "refused",
+  4503: "refused",
+};
+
 export interface TunnelSettings {
   /** `ws://…/tunnel` or `wss://…/tunnel`. */
   readonly url: string;
   readonly identity: TunnelIdentity;
   readonly clock: Clock;
   readonly random: Random;
+  /** For a nara on the plaza of the same server. Then the relay chooses its village. */
+  readonly inVillage?: Pick<VillageWish, "near"> | undefined;
   /** Opens a socket. Without it, the `WebSocket` of the browser or Node is used. */
   readonly openSocket?: (url: string, protocol: string) => WebSocket;
 }
@@ -41,6 +63,10 @@ export interface TunnelSettings {
 export interface TunnelClient extends MeshTransport {
   /** Empty until the tunnel has been open once. */
   readonly guides: () => readonly Guide[];
+  /** The first one until the tunnel has been open once. */
+  readonly village: () => number;
+  /** How the last tunnel has ended. */
+  lastEnd(): TunnelEnd;
   /** The server answers again, so a closed tunnel need not wait before it reconnects. */
   reconnectNow(): void;
   /** Closes the tunnel and does not reconnect. */
@@ -52,10 +78,12 @@ export function createTunnelClient(settings: TunnelSettings): TunnelClient {
   const { clock, random } = settings;
   let streams: Streams | undefined;
   let address = "";
+  let village = 0;
   let guides: readonly Guide[] = [];
   let trouble = "the connection to the relay is not open yet";
   const changes = createListeners<void>();
   const serving = createServing();
+  let lastEnd: TunnelEnd = "lost";
   let isStopped = false;
   let failures = 0;
   let openedAtMs = Number.POSITIVE_INFINITY;
@@ -66,16 +94,17 @@ export function createTunnelClient(settings: TunnelSettings): TunnelClient {
   const attempt = (): void => {
     stopRetry = undefined;
     closeTunnel = openTunnel(settings, serving.handler, {
+      wish: settings.inVillage && { ...settings.inVillage, village },
       onOpen: (opened, welcome) => {
         openedAtMs = clock.monotonicMs();
         streams = opened;
-        ({ address, guides } = welcome);
+        ({ address, village, guides } = welcome);
         trouble = "";
         changes.notify();
       },
-      onClosed: (reason) => {
+      onClosed: (reason, code = 0) => {
         streams = undefined;
-        trouble = reason;
+        [trouble, lastEnd] = [reason, endOfCode[code] ?? "lost"];
         changes.notify();
         if (isStopped) return;
         // Two browsers with the same soul close each other's tunnels. Longer pauses prevent that
@@ -90,14 +119,18 @@ export function createTunnelClient(settings: TunnelSettings): TunnelClient {
   };
   attempt();
 
+  const readDirectory = createDirectoryReader(() => streams);
   return {
     send: createTunnelSend(() => streams),
-    hints: createTunnelHints(() => streams),
+    hints: async (name) => (await readDirectory(directoryTarget(name))) ?? [],
+    findOwners: (names) => readDirectory(ownersTarget(names)),
     leaveChau: createTunnelLeaveChau(() => streams),
+    village: () => village || firstVillage,
     guides: () => guides,
     serve: (handler) => serving.serve(limitRunning(handler)),
     address: () => address,
     trouble: () => trouble,
+    lastEnd: () => lastEnd,
     onChange: changes.add,
     reconnectNow: () => {
       if (stopRetry === undefined) return;
@@ -114,9 +147,10 @@ export function createTunnelClient(settings: TunnelSettings): TunnelClient {
 }
 
 interface TunnelAttempt {
+  readonly wish: VillageWish | undefined;
   onOpen(streams: Streams, welcome: Welcome): void;
-  /** Called once. */
-  onClosed(reason: string): void;
+  /** Called once. @param code of the close frame, if the relay has sent one */
+  onClosed(reason: string, code?: number): void;
 }
 
 /**
@@ -135,11 +169,11 @@ function openTunnel(
   const requestMemory = createNaraRequestMemory();
   let streams: Streams | undefined;
   let isClosed = false;
-  const onEnded = (reason: string): void => {
+  const onEnded = (reason: string, code?: number): void => {
     if (isClosed) return;
     isClosed = true;
     streams?.connectionLost(reason);
-    attempt.onClosed(reason);
+    attempt.onClosed(reason, code);
   };
   let socket: WebSocket;
   try {
@@ -166,14 +200,14 @@ function openTunnel(
         close: () => socket.close(1000),
       },
       serve: (head, exchange) => serveExchange(handler(), requestMemory, head, exchange),
-      onClosed: onEnded,
+      onClosed: (reason) => onEnded(reason),
     });
     attempt.onOpen(streams, welcome);
   };
   const onText = (text: string) => {
     if (step === "challenge") {
       const nowMs = msOf(clock.nowNs());
-      const answer = answerChallenge(text, identity, new URL(url).host, nowMs);
+      const answer = answerChallenge(text, identity, new URL(url).host, nowMs, attempt.wish);
       if (!answer.ok) return failWith(answer.refusal);
       step = "welcome";
       return socket.send(answer.value);
@@ -190,8 +224,8 @@ function openTunnel(
     } else failWith("the server at this address is not a relay");
   });
   socket.addEventListener("error", () => {});
-  socket.addEventListener("close", ({ reason }) => {
-    onEnded(reason === "" ? "the connection to the relay was lost" : reason);
+  socket.addEventListener("close", ({ reason, code }) => {
+    onEnded(reason === "" ? "the connection to the relay was lost" : reason, code);
   });
   return (reason) => {
     streams?.close(reason);

@@ -2,18 +2,13 @@
 
 import type {
   MeshHandler,
-  MeshHints,
+  MeshHint,
   MeshRequest,
   MeshSend,
 } from "../../nara/base/mesh-transport.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import {
-  directoryTarget,
-  maxDirectoryBytes,
-  readDirectory,
-  relayAuthority,
-} from "../../tunnel/directory.ts";
+import { maxDirectoryBytes, readDirectory, relayAuthority } from "../../tunnel/directory.ts";
 import {
   type CancelReason,
   fromFieldText,
@@ -61,18 +56,17 @@ export const createTunnelSend =
   };
 
 /**
- * Asks the relay which naras it knows. Older relays do not know this request, so the list is empty.
+ * Asks the relay which naras it knows. Undefined if it does not answer.
  */
-export const createTunnelHints =
-  (streams: () => Streams | undefined): MeshHints =>
-  async (name) => {
+export const createDirectoryReader =
+  (streams: () => Streams | undefined) =>
+  async (target: string): Promise<readonly MeshHint[] | undefined> => {
     const tunnel = streams();
-    if (tunnel === undefined) return [];
-    const target = directoryTarget(name);
+    if (tunnel === undefined) return undefined;
     const head: RequestHead = { method: "GET", authority: relayAuthority, target, fields: [] };
     const bounds = { timeoutMs: relayTimeoutMs, maxBytes: maxDirectoryBytes };
     const response = await sendWholeRequest(tunnel, head, new Uint8Array(), bounds);
-    if (!response.ok || response.value.head.status !== 200) return [];
+    if (!response.ok || response.value.head.status !== 200) return undefined;
     return readDirectory(fromUtf8(response.value.body));
   };
 

@@ -9,7 +9,7 @@ import { utf8 } from "../../nara/codec/utf8.ts";
 /** Nobody receives these messages. Each is a chau event, or empty to withdraw the earlier one. */
 export const keptChauTopic = "chau";
 
-export function connectToVillage<Mesh extends MeshTransport>(
+export function connectOnWebsite<Mesh extends MeshTransport>(
   plaza: Plaza,
   mesh: Mesh,
 ): { readonly plaza: Plaza; readonly mesh: Mesh } {

@@ -14,6 +14,11 @@ export const letters = {
   writeFirst: "Write the first letter",
   notOpened: "not opened yet",
   noLetters: (name: string) => `You and ${name} are friends. Write the first letter!`,
+  elsewhere: {
+    awake: (name: string) => `${name} lives in another village, and is awake now.`,
+    asleep: (name: string) => `${name} lives in another village, and is asleep now.`,
+    unknown: (name: string) => `${name} lives in another village.`,
+  },
   notAFriend: (name: string) => `${name} is not your friend. Only friends can write to each other.`,
   visit: (name: string) => `Visit ${name}`,
   unread: (count: number) => (count === 1 ? "1 unread letter" : `${count} unread letters`),

@@ -214,6 +214,7 @@ export const plaza = {
   connecting: "Connecting…",
   connectedFor: (duration: string) => `Connected for ${duration}`,
   notConnected: (reason: string) => `Not connected: ${reason}.`,
+  village: (number: number) => `Your nara lives in village ${number} of this server.`,
   another: "Another plaza",
   addressHint: "An MQTT broker at wss://… or ws://…, or nothing for the plaza of this page.",
   connect: "Connect",

@@ -8,6 +8,11 @@ export const letters: typeof english.letters = {
   writeFirst: "Escribe la primera carta",
   notOpened: "aún sin abrir",
   noLetters: (name) => `Tú y ${name} son amigos. ¡Escribe la primera carta!`,
+  elsewhere: {
+    awake: (name) => `${name} vive en otra aldea y ahora está despierto.`,
+    asleep: (name) => `${name} vive en otra aldea y ahora está dormido.`,
+    unknown: (name) => `${name} vive en otra aldea.`,
+  },
   notAFriend: (name) => `${name} no está entre tus amigos. Solo los amigos pueden escribirse.`,
   visit: (name) => `Visitar a ${name}`,
   unread: (count) => (count === 1 ? "1 carta sin leer" : `${count} cartas sin leer`),

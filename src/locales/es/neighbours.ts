@@ -14,6 +14,7 @@ export const neighbours: typeof english.neighbours = {
     unknown: { title: "Sin presentar", help: "Aún no le han dicho a tu nara quiénes son." },
     resident: { title: "Residentes", help: "Los residentes son programas. No hay nadie detrás." },
   },
+  elsewhere: "en otra aldea",
   noPeople: "Ahora no hay ninguna otra persona.",
   lastVisit: (ago) => `Tu última visita, ${ago}`,
   wereOnline: "Estos vecinos estaban en línea entonces.",
@@ -55,6 +56,9 @@ export const profile: typeof english.profile = {
   },
   lately: "Últimamente",
   impostor: "Otro nara intentó usar este nombre. Tu nara lo ignora.",
+  livesElsewhere: "Vive en otra aldea.",
+  onlyFriendsCross:
+    "Una multitud se reparte en aldeas, y entre ellas solo pueden escribirse los amigos. Pide una invitación a su persona.",
   notMet: "Tu nara todavía no lo conoce. Si dice hola, lo verás aquí.",
   asleep: "Está dormido. Cuando despierte, tu nara podrá conocerlo.",
   lastVisit: (ago) => `Tu nara lo conocía en tu última visita, ${ago}.`,

@@ -205,6 +205,7 @@ export const plaza: typeof english.plaza = {
   connecting: "Conectando…",
   connectedFor: (duration) => `Conectado desde hace ${duration}`,
   notConnected: (reason) => `Sin conexión: ${reason}.`,
+  village: (number) => `Tu nara vive en la aldea ${number} de este servidor.`,
   another: "Otra plaza",
   addressHint: "Un bróker MQTT en wss://… o ws://…, o nada para usar la plaza de esta página.",
   connect: "Conectar",

@@ -99,7 +99,7 @@ export const newspaperWaitMs = 310_000;
  * A nara that moves to another device, as the server keeps it for a few minutes. A phone must be able to
  * send it within 10 s (`httpRequestTimeoutMs`). About 7000 events fit.
  */
-export const maxParcelBytes = 1024 * 1024;
+export const maxParcelBytes = 1_000_000;
 
 /**
  * After this time away, the page tells a person what has happened, and residents welcome the nara back.

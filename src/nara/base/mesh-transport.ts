@@ -112,6 +112,13 @@ export interface MeshTransport {
   readonly send: MeshSend;
   /** Finds peers. Absent if the transport cannot find any. */
   readonly hints?: MeshHints;
+  /**
+   * Finds the keys to which up to 16 names belong on its server, in any village. Undefined if the relay
+   * does not answer. Absent if there is no relay.
+   */
+  readonly findOwners?: (names: readonly string[]) => Promise<readonly MeshHint[] | undefined>;
+  /** The number of its village on its server, from 1. `onChange` reports it. Absent if there is no relay. */
+  readonly village?: () => number;
   /** The guides of this nara. Absent if it has none. `onChange` also reports new ones. */
   readonly guides?: () => readonly Guide[];
   /**

@@ -4,6 +4,7 @@
  */
 
 import type { MeshTransport } from "./mesh-transport.ts";
+import type { Sharing } from "./sharing.ts";
 
 export type Cancel = () => void;
 
@@ -134,4 +135,6 @@ export interface Ports {
   /** Sends requests to single peers and receives theirs. */
   readonly mesh: MeshTransport;
   readonly log: Log;
+  /** Absent if the nara is alone in its process. */
+  readonly sharing?: Sharing;
 }

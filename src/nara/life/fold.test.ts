@@ -98,3 +98,15 @@ test("what a witness says replaces the earlier evidence, and later evidence cont
   const life = foldLife(unknownLife, evidence, { nowMs: 4000, gaps: [], patienceMs });
   expect(life).toMatchObject({ summary: { startMs: 1, restarts: 8 }, uptimeMs: 1000 });
 });
+
+test("the five minutes after the last evidence count once, also if a witness has missed that evidence", () => {
+  const told = {
+    ...unknownLife,
+    online: "MISSING",
+    lastSeenMs: 10 * minuteMs,
+    uptimeMs: 14 * minuteMs,
+  } as const;
+  const missed = { kind: "event", atMs: 11 * minuteMs, patienceMs, id: "" } as const;
+  const { uptimeMs } = foldLife(told, [missed], { nowMs: 60 * minuteMs, gaps: [], patienceMs });
+  expect(uptimeMs).toBe(15 * minuteMs);
+});

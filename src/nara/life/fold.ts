@@ -148,7 +148,11 @@ function afterSign(
 ): LifeSummary {
   const hasJustListened = (): boolean =>
     !gaps.some(({ fromMs, toMs }) => fromMs < atMs && toMs > atMs - listenedBeforeRestartMs);
-  const seen = { ...life, lastSeenMs: atMs, uptimeMs: uptimeUntil(life, atMs, patienceMs) };
+  // A witness may have missed this sign, and has then counted five minutes that reach beyond it.
+  const aheadMs =
+    life.online === "MISSING" ? Math.max(0, life.lastSeenMs + provenOnlineMs - atMs) : 0;
+  const uptimeMs = Math.max(0, uptimeUntil(life, atMs, patienceMs) - aheadMs);
+  const seen = { ...life, lastSeenMs: atMs, uptimeMs };
   if (kind === "chau") return { ...seen, online: "OFFLINE" };
   const online = { ...seen, online: "ONLINE" } as const;
   const restarted = { ...online, restarts: life.restarts + 1, lastRestartMs: atMs };

@@ -20,6 +20,9 @@ export interface Mesh {
   guides(): readonly Guide[];
   /** See `MeshTransport`. */
   readonly leaveChau: MeshTransport["leaveChau"];
+  readonly findOwners: MeshTransport["findOwners"];
+  /** The number of its village; 1 where there are no others. */
+  village(): number;
   /** The address at which others reach this nara (`MeshIP`); "" for none. */
   address(): string;
   /** Why this nara cannot be called at the moment, for people; "" if it can be called. */
@@ -56,6 +59,8 @@ export function createMesh(parts: MeshParts): Mesh {
     hints: transport.hints ?? (async () => []),
     guides: transport.guides ?? (() => []),
     leaveChau: transport.leaveChau,
+    findOwners: transport.findOwners,
+    village: transport.village ?? (() => 1),
     address: transport.address,
     trouble: transport.trouble,
     onChange: transport.onChange,

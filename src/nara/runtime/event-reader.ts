@@ -2,6 +2,8 @@
 
 import type { BoundedSet } from "../base/bounded-set.ts";
 import type { DropReason } from "../base/drops.ts";
+import type { Sharing } from "../base/sharing.ts";
+import { noSharing } from "../base/sharing.ts";
 import { actorOf, decodeSyncEvent, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { Intake } from "../trust/intake.ts";
 import type { StageTools } from "./behaviour.ts";
@@ -16,6 +18,7 @@ export interface EventReaderParts {
   /** Ids of the messages that were accepted before. */
   readonly verifiedIds: Pick<BoundedSet, "has" | "add">;
   readonly isWithinRate: StageTools["isWithinRate"];
+  readonly sharing?: Sharing;
 }
 
 export type EventReader = (behaviour: EventBehaviour, text: string, arrival: Arrival) => OpenResult;
@@ -25,6 +28,7 @@ export function createEventReader({
   me,
   verifiedIds,
   isWithinRate,
+  sharing = noSharing,
 }: EventReaderParts): EventReader {
   return ({ kind, plaza }, text, arrival) => {
     const dropped = (reason: DropReason, missingId?: string): OpenResult => ({
@@ -33,7 +37,7 @@ export function createEventReader({
       kind,
       missingId,
     });
-    const decoded = decodeSyncEvent(text);
+    const decoded = sharing.once("event", arrival, () => decodeSyncEvent(text));
     if (!decoded.ok) return dropped(decoded.refusal);
     const event = decoded.value;
     if (event.kind !== kind || plaza === undefined) return dropped("wrong_topic");

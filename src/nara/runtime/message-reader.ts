@@ -2,7 +2,9 @@
  * Reads runtime messages, howdys and other messages that are not events. Passes them to the call
  * that waits for them, or to their handlers.
  */
+
 import type { Clock } from "../base/ports.ts";
+import type { Sharing } from "../base/sharing.ts";
 import type { Behaviour, StageTools } from "./behaviour.ts";
 import type { Calls } from "./calls.ts";
 import type { Handlers } from "./handlers.ts";
@@ -15,12 +17,13 @@ export interface MessageReaderParts {
   readonly tools: StageTools;
   readonly calls: Pick<Calls, "answer">;
   readonly handlers: Handlers<[Message]>;
+  readonly sharing: Sharing;
 }
 
 export type MessageReader = (behaviour: Behaviour, text: string, arrival: Arrival) => OpenResult;
 
 export function createMessageReader(parts: MessageReaderParts): MessageReader {
-  const { clock, tools, calls, handlers } = parts;
+  const { clock, tools, calls, handlers, sharing } = parts;
 
   /** Passes an answer to the call that waits for it, and all other messages to their handlers. */
   const dispatch = (message: Message): Verdict => {
@@ -38,7 +41,9 @@ export function createMessageReader(parts: MessageReaderParts): MessageReader {
   return (behaviour, text, arrival) => {
     const { kind, envelope } = behaviour;
     const topic = arrival.path === "plaza" ? arrival.topic : "";
-    const decoded = envelope.decode(text, { topic, atNs: clock.nowNs() });
+    const decoded = sharing.once(kind, arrival, () =>
+      envelope.decode(text, { topic, atNs: clock.nowNs() }),
+    );
     if (!decoded.ok) return { type: "dropped", reason: decoded.refusal, kind };
     const { message, signedBytes } = decoded.value;
     if (message.kind !== kind) return { type: "dropped", reason: "wrong_topic", kind };

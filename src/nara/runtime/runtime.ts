@@ -11,6 +11,7 @@ import { maxFrameBytes } from "../base/limits.ts";
 import { accept, type Outcome } from "../base/outcome.ts";
 import type { KeyPair, PlazaFrame, Ports } from "../base/ports.ts";
 import { createRateLimit } from "../base/rate-limit.ts";
+import { noSharing } from "../base/sharing.ts";
 import { alwaysEnglish, type CurrentTexts } from "../base/texts.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
@@ -34,6 +35,7 @@ import { createAirmail } from "./airmail.ts";
 import { proceed, type Self, type StageTools } from "./behaviour.ts";
 import { callId, createCalls } from "./calls.ts";
 import { createClockSkew } from "./clock-skew.ts";
+import { createEchoes } from "./echo.ts";
 import { createEmitter } from "./emitter.ts";
 import { createEventReader } from "./event-reader.ts";
 import { createHandlers } from "./handlers.ts";
@@ -142,7 +144,7 @@ export interface RuntimeParts {
 
 export function createRuntime(parts: RuntimeParts): Runtime {
   const { ports, me, keyPair, texts = alwaysEnglish } = parts;
-  const { clock, random } = ports;
+  const { clock, random, sharing = noSharing } = ports;
   const guides = ports.mesh.guides ?? (() => []);
   const tierOf: TierOf = (name) => trust.tierOf(name);
   const keyring = createKeyring(me, clock.monotonicMs, { onConflict: parts.onConflict, tierOf });
@@ -209,6 +211,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
   const intake = createIntake({
     gate,
     ledger,
+    sharing,
     me: me.name,
     keyring,
     tierOf,
@@ -295,13 +298,25 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     publish: (topic, payload, qos) => connection.publish(topic, payload, qos),
   });
 
+  /** Guides judge under any load. Else a flood on their own plaza could hide a crash and its restart from them. */
+  const noteLoss = (): void => {
+    if (tierOf(me.name) !== "guide") listening.noteLoss();
+  };
+
   const onVerdict = (verdict: Verdict): void => {
+    if (verdict.type === "dropped" && verdict.reason === "inbox_full") noteLoss();
     if (verdict.type === "dropped") drops.count(verdict.reason);
     if (verdict.type === "failed") log.error(`${verdict.kind}: ${verdict.error}`);
   };
 
-  const readEvent = createEventReader({ intake, me: me.name, verifiedIds, isWithinRate });
-  const readMessage = createMessageReader({ clock, tools, calls, handlers: messageHandlers });
+  const readEvent = createEventReader({ intake, me: me.name, verifiedIds, isWithinRate, sharing });
+  const readMessage = createMessageReader({
+    clock,
+    tools,
+    calls,
+    handlers: messageHandlers,
+    sharing,
+  });
   const inbox = createInbox({
     clock,
     keyring,
@@ -323,11 +338,24 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     return preview.isNeedless(beginning);
   };
 
-  const receivePeerMessage = (text: string, arrival: Arrival): void =>
-    void inbox.receive(registry.ofPlazaMessage(text), text, arrival);
+  const echoes = createEchoes({
+    clock,
+    publish: (text) => parts.isReadOnly?.() !== true && tools.publish(peerTopic(me.name), text, 0),
+    inboxHandled: inbox.handled,
+    onLost: noteLoss,
+  });
+
+  const receivePeerMessage = (text: string, arrival: Arrival): void => {
+    if (!echoes.receive(text)) void inbox.receive(registry.ofPlazaMessage(text), text, arrival);
+  };
 
   const onFrame = ({ topic, payload, retained }: PlazaFrame): void => {
-    const arrival: Arrival = { path: "plaza", topic, retained };
+    // The same object for all naras that get these bytes. So the readers can share what they decode.
+    const arrival = sharing.once<Arrival>("arrival", payload, () => ({
+      path: "plaza",
+      topic,
+      retained,
+    }));
     const behaviour = registry.ofTopic(topic);
     if (payload.length > maxFrameBytes) void inbox.receive("too_large", "", arrival);
     else if (topic === peerTopic(me.name)) receivePeerMessage(fromUtf8(payload), arrival);
@@ -394,6 +422,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     refuseFalse: ({ kind }, rule) => void whyFalse.set(kind, rule),
     preview: ({ kind }, preview) => void previews.set(kind, preview),
     inboxHandled: inbox.handled,
+    sendEcho: echoes.send,
     ...emitter,
     after,
     every,

@@ -144,6 +144,8 @@ export interface ServiceContext extends Pick<Vault, "seal" | "open">, Surroundin
   preview(behaviour: Pick<AnyBehaviour, "kind">, preview: Preview): void;
   /** Resolves when all messages that have arrived until now have been handled. */
   inboxHandled(): Promise<void>;
+  /** Tests whether this nara keeps up with the plaza. See `Echoes.send`. */
+  sendEcho(): void;
   /**
    * Signs an event and publishes it if the behaviour says so. The ledger keeps it if the nara's
    * personality is interested in it. Refused if the ledger already contains the same.

@@ -2,6 +2,7 @@
  * Remembers the JSON of recently sent events. Printing takes most of the time of a sync answer, and
  * the next answer contains many of the same events.
  */
+import { noSharing } from "../base/sharing.ts";
 import { encodeSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { hasIdField, withKnownId } from "../events/unsigned-fields.ts";
 
@@ -36,15 +37,25 @@ export function printFirstThatFit(
  * @param maxUnits largest number of UTF-16 units to remember
  * @param idOf see `withKnownId`
  */
-export function createEventPrinter(maxUnits: number, idOf: (name: string) => string): PrintEvent {
+export function createEventPrinter(
+  maxUnits: number,
+  idOf: (name: string) => string,
+  sharing = noSharing,
+): PrintEvent {
+  const print = sharing.once(`printer of ${maxUnits}`, encodeSyncEvent, () =>
+    rememberTexts(maxUnits),
+  );
+  // Not remembered, because the id may become known later.
+  return (event) => (hasIdField(event) ? encodeSyncEvent(withKnownId(event, idOf)) : print(event));
+}
+
+function rememberTexts(maxUnits: number): PrintEvent {
   const texts = new Map<SyncEvent, string>();
   let units = 0;
 
   return (event) => {
     const known = texts.get(event);
     if (known !== undefined) return known;
-    // Not remembered, because the id may become known later.
-    if (hasIdField(event)) return encodeSyncEvent(withKnownId(event, idOf));
     const text = flattened(encodeSyncEvent(event));
     if (units + text.length > maxUnits) {
       texts.clear();

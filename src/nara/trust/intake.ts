@@ -9,6 +9,8 @@ import type { DropReason, Refusal } from "../base/drops.ts";
 import { maxBatchEvents } from "../base/limits.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
+import type { Sharing } from "../base/sharing.ts";
+import { noSharing } from "../base/sharing.ts";
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
 import { bringsKey, kindOf, mentionsOf, type SyncEvent } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
@@ -23,6 +25,7 @@ import { createSubjectLimiter, observationLimits } from "./subject-limiter.ts";
 export interface IntakeParts {
   readonly gate: EventGate;
   readonly ledger: Ledger;
+  readonly sharing?: Sharing;
   /** The name of this nara. */
   readonly me: string;
   readonly keyring: Pick<Keyring, "keyOf" | "claimId" | "confirm" | "pin" | "pinIntroduced">;
@@ -93,7 +96,16 @@ const sliceLength = 256;
 const addedAtOnce = 32;
 
 export function createIntake(parts: IntakeParts): Intake {
-  const { gate, ledger, keyring, personality, ignoredTeases, clock, countDrop } = parts;
+  const {
+    gate,
+    ledger,
+    keyring,
+    personality,
+    ignoredTeases,
+    clock,
+    countDrop,
+    sharing = noSharing,
+  } = parts;
   const limiter = createSubjectLimiter(observationLimits);
   const isTrusted = (name: string): boolean => isTrustedTier(parts.tierOf(name));
 
@@ -200,11 +212,12 @@ export function createIntake(parts: IntakeParts): Intake {
     if (exceedsLimits(judged, source)) return "rate_limited";
     const options: AddOptions =
       judged.proof === "vouched" ? { proof: "vouched", voucher: judged.voucher } : proven;
-    const outcome = ledger.add(judged.event, options);
+    const event = sharing.keptCopyOf(judged.event);
+    const outcome = ledger.add(event, options);
     if (!outcome.ok) return outcome.refusal satisfies AddRefusal;
     // Anybody who passes the event on could have changed the id.
     const claimedId = judged.proof === "proven" && source.path === "plaza" ? judged.claimedId : "";
-    parts.onTaken?.({ event: judged.event, source, claimedId });
+    parts.onTaken?.({ event, source, claimedId });
     return undefined;
   };
 

@@ -20,6 +20,8 @@ export interface Trust {
   mostTrustedFirst(one: string, other: string): number;
   /** This nara has no guides, and is in its first ten minutes with neighbours. It has nothing better to go by. */
   trustsEverybody(): boolean;
+  /** This nara has guides, and is none of them. They tell it the lives of all, and remember the past for it. */
+  isGuided(): boolean;
   /** Replaces the list of the naras that the guides trust. */
   setRecommended(naras: readonly Guide[]): void;
 }
@@ -64,6 +66,7 @@ export function createTrust({ me, clock, keyring, guides, onlineMinutesOf }: Tru
       trustTiers.indexOf(tierOf(other)) - trustTiers.indexOf(tierOf(one)) ||
       onlineMinutesOf(other) - onlineMinutesOf(one),
     trustsEverybody: () => guides().length === 0 && clock.monotonicMs() < trustsUntilMs,
+    isGuided: () => guides().length > 0 && tierOf(me) !== "guide",
     setRecommended(naras) {
       keysOfRecommended = new Map(naras.map(({ name, publicKey }) => [name, publicKey]));
     },

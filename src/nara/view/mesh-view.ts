@@ -7,7 +7,7 @@ import type { MeshAbility, MeshView } from "./view.ts";
 
 export interface MeshViewParts
   extends Pick<MeshView, "isWebApiOn" | "zines" | "recoveryProgress" | "lastRecovery"> {
-  readonly mesh: Pick<Mesh, "address" | "trouble" | "peers">;
+  readonly mesh: Pick<Mesh, "address" | "village" | "trouble" | "peers">;
   readonly transport: Pick<Transport, "chosen" | "mode">;
 }
 
@@ -21,6 +21,7 @@ export function meshView({ mesh, transport, ...services }: MeshViewParts, texts:
   if (mode === "gossip") missing.push("plaza");
   return {
     address,
+    village: mesh.village(),
     trouble: mesh.trouble() && texts.unreachable.noMesh(mesh.trouble()),
     chosen: transport.chosen(),
     mode,

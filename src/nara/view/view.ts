@@ -116,6 +116,8 @@ export interface EmbeddedNara extends Omit<NaraLooks, "barrio" | "chattiness"> {
   readonly isOnline: boolean;
   /** Null if unknown. */
   readonly lastAction: LastAction | null;
+  /** The number of its village. Absent for the first one. */
+  readonly village?: number | undefined;
 }
 
 /**
@@ -170,6 +172,8 @@ export interface TimelineEntry {
 export interface MeshView {
   /** The address of this nara, as in its hey_there; "" for none. */
   readonly address: string;
+  /** The number of its village on its server. It is 1 until the nara has had an address. */
+  readonly village: number;
   /** A sentence for people that says why this nara cannot be called; "" if it can. */
   readonly trouble: string;
   readonly chosen: TransportChoice;

@@ -24,7 +24,7 @@ export const limits = {
     publishedBytes: { perSecond: 128 * kb, burst: 8 * mb },
     /** Processor time that the server needs to read its bytes. Above it, the source loses all connections. */
     readingMs: { perSecond: 300, burst: 600 },
-    /** Its part of mesh addresses, places on a plaza, villages and parcels. */
+    /** Its part of mesh addresses, places on a plaza and parcels. */
     share: 0.75,
     /** Places of each kind that it may have, even if they are more than its share. */
     leastPlaces: 16,
@@ -45,8 +45,6 @@ export const limits = {
     lookUp: 20,
     /** A picture that is drawn, or a parcel that is stored. */
     file: 250,
-    /** A village that opens. */
-    village: 1000,
   },
   /** Each connection. */
   connection: {
@@ -77,6 +75,8 @@ export const limits = {
     remembered: 20_000,
     /** Lists of events that all residents read at the same time. */
     listsAtOnce: 4,
+    /** Look-ups of naras that websites show. If there are more naras, their news come later. */
+    lookUpsPerSecond: 200,
     /** Hey_theres that the relay verifies. */
     heyTheres: { perSecond: 200, burst: 2000 },
     /** Warnings in the log that others cause. */
@@ -88,27 +88,48 @@ export const limits = {
     /** Residents. More are a load test, for which the simulation is better. */
     residents: 200,
   },
-  /** The main plaza. */
+  /** Each plaza. */
   plaza: {
-    /** Connected clients. */
-    clients: 2000,
     /** Topic filters of one client. A nara needs 14. */
     filters: 32,
     /** Messages that wait for their delivery, or for the broker of `--plaza`. Further ones are dropped. */
     waitingBytes: 16 * mb,
+    /** An empty village keeps its residents for this time, because people go from page to page. */
+    emptyMs: minuteMs,
+  },
+  /** The server's own villages. */
+  village: {
+    /** Clients of one village at one server. It takes newcomers only up to `--village-size`. */
+    clients: 2000,
+    /** Invited newcomers join their friend until the village has this many times its size. */
+    invitedFactor: 1.2,
     /** Requests for old events to one nara. A Go nara answers all of them at any length. */
     eventRequests: { perSecond: 1 / 15, burst: 12 },
+    /** Villages whose residents run on one server. One with naras is never closed for another. */
+    hosted: 100,
+    /** Resting villages that one source may have woken. */
+    ofSource: 16,
+    /** Requests that opening a village counts as. */
+    cost: 200,
+    /** Residents of each village but the first. */
+    residents: 3,
+    /** Events that each of these residents remembers. */
+    events: 5000,
   },
-  /** A village. All other limits are those of the main plaza. */
-  village: {
-    /** Connected readers. */
+  /** The villages of websites. */
+  website: {
+    /** Readers of one village at one server. */
     clients: 250,
     /** Requests for old events to one nara. Ours answer only a few of them. */
     eventRequests: { perSecond: 10, burst: 1000 },
-    /** Villages at the same time. One with readers is never closed for another. */
-    open: 32,
-    /** It stays open without readers, so that somebody who goes from page to page meets the same residents. */
-    emptyMs: minuteMs,
+    /** Villages whose residents run on one server. One with readers is never closed for another. */
+    hosted: 32,
+    /** Resting villages that one source may have woken. */
+    ofSource: 24,
+    /** Requests that opening a village counts as. */
+    cost: 1000,
+    /** Residents of each village: enough for the first reader to have company. */
+    residents: 2,
     /** New residents replace those that have heard this much. A message counts 2 KB more. */
     heardBytes: 4 * mb,
   },
@@ -143,14 +164,24 @@ export const limits = {
   store: {
     /** The key that each name belongs to, after its nara was last here. */
     names: { keptMs: 7 * dayMs, maxEntries: 50_000 },
-    /** The looks of naras, for embeds and pictures. The oldest make room. */
-    looks: { keptMs: 365 * dayMs, maxEntries: 2000 },
+    /** The village of each nara, after it was last here. */
+    homes: { keptMs: 90 * dayMs, maxEntries: 100_000 },
+    /** The looks of naras that residents have met, for embeds and pictures. */
+    metLooks: { keptMs: 90 * dayMs, maxEntries: 50_000 },
+    /** The same for naras that a website has asked for. */
+    embeddedLooks: { keptMs: 365 * dayMs, maxEntries: 50_000 },
+    /** The souls of the residents of each village. */
+    souls: { keptMs: 3650 * dayMs, maxEntries: 50_000 },
+    /** Which server runs the residents of a village. Another one takes over when the entry has expired. */
+    leases: { keptMs: 20 * secondMs, maxEntries: 50_000 },
     /** The number of pats that wait for a nara, after the last one. */
     pats: { keptMs: 365 * dayMs, maxEntries: 50_000 },
     /** Hashes of the sources that have patted a nara today. */
     patters: { keptMs: dayMs, maxEntries: 50_000 },
-    /** Chunks of the residents' backup, with up to 1 MB each. They are deleted when the residents forget their content. */
+    /** Chunks of the first village's backup, with up to 1 MB each. They are deleted when the residents forget their content. */
     backup: { keptMs: 3650 * dayMs, maxEntries: 10_000 },
+    /** The same for all other villages. */
+    villageBackups: { keptMs: 90 * dayMs, maxEntries: 200_000 },
     /** Who may write to a nara, after it was last here. Each has up to 16 KB. */
     mailboxes: { keptMs: 365 * dayMs, maxEntries: 50_000 },
     /** Sealed mail between friends, with up to 16 KB each. */

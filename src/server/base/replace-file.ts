@@ -1,5 +1,5 @@
 /**
- * The one way in which the server writes a file.
+ * The one place in which the server writes files.
  *
  * No library does this correctly. On a full disk, `write-file-atomic` (7 and 8) and `atomically` (2)
  * ignore a short write and rename the truncated file. `steno` and `fast-write-atomic` keep no mode.
@@ -50,6 +50,21 @@ export async function replaceFile(
       await handle.close();
     }
     await fs.rename(unfinished, target);
+  } catch (error) {
+    await Promise.allSettled([fs.rm(unfinished, { force: true })]);
+    throw error;
+  }
+}
+
+/**
+ * The same for a file that only the server manages, so that it has no links and no other owner. Each step waits for
+ * a turn of the event loop, and this takes a third of the steps.
+ */
+export async function replaceOwnFile(file: string, content: Uint8Array): Promise<void> {
+  const unfinished = `${file}${unfinishedSuffix}`;
+  try {
+    await fs.writeFile(unfinished, content, { mode: 0o600, flush: true });
+    await fs.rename(unfinished, file);
   } catch (error) {
     await Promise.allSettled([fs.rm(unfinished, { force: true })]);
     throw error;

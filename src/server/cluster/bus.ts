@@ -5,7 +5,9 @@
  * reaches the subscribers of the same server, but never before the call has returned. Sender and
  * handlers may share the bytes of a message, so nobody changes them.
  */
+
 import type { Outcome } from "../../nara/base/outcome.ts";
+import type { Cancel } from "../../nara/base/ports.ts";
 
 /** A larger message does not reach other servers. */
 export const maxBusMessageBytes = 17 * 1024 * 1024;
@@ -35,6 +37,8 @@ export interface Bus {
   request(subject: string, message: Uint8Array, timeoutMs: number): Promise<BusAnswer>;
   /** "" or why the bus is lost, for /readyz. Subscribers of the same server are still reached. */
   trouble(): string;
+  /** Calls the listener when `trouble` begins. A short move to another node is none. */
+  onLost(listener: (reason: string) => void): Cancel;
   /** Sends what was published, and ends open requests with "lost". */
   close(): Promise<void>;
 }

@@ -39,6 +39,7 @@ export function createMemoryBus(): Bus {
       });
     },
     trouble: () => "",
+    onLost: () => () => {},
     async close() {
       isClosed = true;
       requests.loseAll();

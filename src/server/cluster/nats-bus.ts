@@ -4,17 +4,18 @@
  *
  * | subject in NATS | carries |
  * |---|---|
- * | `nara.2.to.<SHA-256 of the subject, in hex>` | pieces of messages and requests |
+ * | `nara.2.to.<the subject in base64url, or its SHA-256 if it is long>` | pieces of messages and requests |
  * | `nara.2.answer.<server>.<request>` | pieces of answers |
  */
 
 import { createHash, randomUUID } from "node:crypto";
 import type { Msg, NatsConnection, Subscription } from "@nats-io/transport-node";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { accept, refuse } from "../../nara/base/outcome.ts";
+import type { Log } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
 import { type Bus, type BusAnswer, maxBusMessageBytes } from "./bus.ts";
 import { createMemoryBus } from "./memory-bus.ts";
-import { answersPing, type NatsParts, openNatsLink } from "./nats-link.ts";
+import { answersPing, type NatsLink } from "./nats-link.ts";
 import { createOpenRequests } from "./open-requests.ts";
 import { createPieceJoiner, cutIntoPieces } from "./pieces.ts";
 
@@ -28,24 +29,27 @@ const root = "nara.2";
 /** The status that NATS sends when nobody listens to a subject (docs.nats.io, "no responders"). */
 const noRespondersCode = 503;
 const defaultMaxPayload = 1024 * 1024;
+/** After so many bytes, a ping finds out when NATS has read them. */
+const confirmEveryBytes = 256 * 1024;
+const maxPlainSubjectLength = 200;
 
-/** Refuses if no address answers. Later it moves between the addresses by itself (nats-link.ts). */
-export async function connectToNats(parts: NatsParts): Promise<Outcome<Bus>> {
+export function createNatsBus(link: NatsLink, log: Log): Bus {
   const local = createMemoryBus();
   const requests = createOpenRequests();
   const join = createPieceJoiner();
   const inbox = `${root}.answer.${randomUUID()}.`;
   const listeners = new Set<NatsListener>([{ subject: `${inbox}*`, onPiece: onAnswerPiece }]);
-  let current: NatsConnection | undefined;
+  let isClosed = false;
   let unconfirmedBytes = 0;
+  let bytesSincePing = 0;
 
-  const connection = (): NatsConnection | undefined => (current?.isClosed() ? undefined : current);
+  const connection = (): NatsConnection | undefined => (isClosed ? undefined : link.connection());
 
   function listen(listener: NatsListener): void {
     listener.subscription = connection()?.subscribe(listener.subject, {
       callback: (error, piece) => {
         if (error === null) listener.onPiece(piece);
-        else parts.log({ level: "warn", service: "bus", text: error.message });
+        else log({ level: "warn", service: "bus", text: error.message });
       },
     });
   }
@@ -66,8 +70,12 @@ export async function connectToNats(parts: NatsParts): Promise<Outcome<Bus>> {
       nats.publish(subject, piece, options);
     }
     unconfirmedBytes += message.length;
+    bytesSincePing += message.length;
+    if (bytesSincePing < confirmEveryBytes) return;
+    const bytes = bytesSincePing;
+    bytesSincePing = 0;
     void answersPing(nats).then(() => {
-      unconfirmedBytes -= message.length;
+      unconfirmedBytes -= bytes;
     });
   }
 
@@ -78,14 +86,14 @@ export async function connectToNats(parts: NatsParts): Promise<Outcome<Bus>> {
     );
   }
 
-  const link = await openNatsLink(parts, (next) => {
-    current = next;
+  function useConnection(): void {
     requests.loseAll();
     for (const listener of listeners) listen(listener);
-  });
-  if (!link.ok) return link;
+  }
+  useConnection();
+  link.onChange(useConnection);
 
-  return accept({
+  return {
     publish(subject, message) {
       local.publish(subject, message);
       send(natsSubject(subject), message);
@@ -120,12 +128,17 @@ export async function connectToNats(parts: NatsParts): Promise<Outcome<Bus>> {
         local.request(subject, message, timeoutMs),
         askOthers(subject, message, timeoutMs),
       ),
-    trouble: link.value.trouble,
+    trouble: link.trouble,
+    onLost: link.onLost,
     async close() {
+      const nats = connection();
+      isClosed = true;
+      listeners.clear();
+      requests.loseAll();
       await local.close();
-      await link.value.close();
+      if (nats !== undefined) await answersPing(nats);
     },
-  });
+  };
 }
 
 async function firstAnswer(
@@ -141,4 +154,6 @@ async function firstAnswer(
 
 /** NATS limits the length of a subject, and gives a meaning to spaces, dots, `*` and `>`. */
 const natsSubject = (subject: string): string =>
-  `${root}.to.${createHash("sha256").update(subject, "utf16le").digest("hex")}`;
+  subject.length <= maxPlainSubjectLength
+    ? `${root}.to.=${Buffer.from(subject).toString("base64url")}`
+    : `${root}.to.${createHash("sha256").update(subject).digest("hex")}`;

@@ -1,26 +1,32 @@
 /**
- * Keeps a connection to the first address that answers. It also returns to an earlier address when that
- * answers again, so all servers meet at one node even if the nodes are no cluster.
+ * The one connection of a server to NATS, for its bus and its store. If a node ends or hangs, it moves to the next.
  *
- * The reconnection of the NATS client is off. It has one password for all addresses, never returns to
- * an earlier address, and waits for ever to empty its socket to a node that hangs.
+ * The reconnection of the NATS client is off. It has one password for all addresses, and waits for ever to empty
+ * its socket to a node that hangs.
  */
 import { createConnection } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect, type NatsConnection } from "@nats-io/transport-node";
 import { errorMessage } from "../../nara/base/error-message.ts";
+import { createListeners } from "../../nara/base/listeners.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
-import type { Log } from "../../nara/base/ports.ts";
+import type { Cancel, Log } from "../../nara/base/ports.ts";
 
 export interface NatsParts {
-  /** Each is `nats://[user:password@]host[:port]` or `tls://…`. Give all servers the same order. */
+  /** Each is `nats://[user:password@]host[:port]` or `tls://…`. */
   readonly urls: readonly string[];
   readonly log: Log;
 }
 
 export interface NatsLink {
-  /** "" or why there is no connection. */
+  /** Undefined between two nodes. */
+  connection(): NatsConnection | undefined;
+  /** Calls the listener when a connection is lost, and when there is a new one. */
+  onChange(listener: () => void): Cancel;
+  /** "" unless there has been no connection for some time. */
   trouble(): string;
+  /** Calls the listener when `trouble` begins. */
+  onLost(listener: (reason: string) => void): Cancel;
   close(): Promise<void>;
 }
 
@@ -33,63 +39,59 @@ const defaultPort = 4222;
 const checkEveryMs = 500;
 const pingTimeoutMs = 2_500;
 const connectTimeoutMs = 2_000;
+/** Trouble disconnects all clients of the plazas, so a move to another node must be none. */
+const troubleAfterMs = 10_000;
 
-/**
- * Refuses if no address answers now. Later it tries for ever.
- *
- * @param use gets each new connection, and undefined when that is lost
- */
-export async function openNatsLink(
-  { urls, log }: NatsParts,
-  use: (connection: NatsConnection | undefined) => void,
-): Promise<Outcome<NatsLink>> {
-  const wrong = urls.find((url) => !/^(nats|tls):\/\/./.test(url) || !URL.canParse(url));
-  if (wrong !== undefined) return refuse(`--bus is no address: ${wrong.replace(/[^/]*@/s, "")}`);
+/** Refuses if no address answers now. Later it tries for ever. */
+export async function openNatsLink({ urls, log }: NatsParts): Promise<Outcome<NatsLink>> {
   const addresses = urls.map((url) => new URL(url));
-  const warn = (text: string): void => log({ level: "warn", service: "bus", text });
-  let node: NatsNode | undefined;
+  const first = await connectToFirst(addresses);
+  if (!first.ok) return first;
+  const [changes, losses] = [createListeners<void>(), createListeners<string>()];
+  const warn = (text: string): void => log({ level: "warn", service: "nats", text });
+  let node = first.value;
+  let trouble = "";
   let isClosed = false;
 
-  function moveTo(next: NatsNode | undefined): void {
-    const old = node;
-    node = next;
-    use(next?.connection);
-    void old?.connection.close();
-    void next?.connection.closed().then(() => lose(next));
-  }
-
-  function lose(lost: NatsNode): void {
-    if (node !== lost) return;
-    moveTo(undefined);
-    warn(
-      `${nameOf(lost.url)} cannot be reached; naras at other servers cannot be called meanwhile`,
-    );
+  async function replaceNode(): Promise<void> {
+    const lost = node.url;
+    warn(`NATS at ${nameOf(lost)} is lost`);
+    const timer = setTimeout(() => {
+      trouble = `NATS cannot be reached at ${addresses.map(nameOf).join(", ")}`;
+      warn(trouble);
+      losses.notify(trouble);
+    }, troubleAfterMs).unref();
+    while (!isClosed && node.connection.isClosed()) {
+      const next = await connectToFirst([...addresses.filter((url) => url !== lost), lost]);
+      if (next.ok) node = next.value;
+      else await sleep(checkEveryMs, undefined, { ref: false });
+    }
+    clearTimeout(timer);
+    trouble = "";
+    if (isClosed) return node.connection.close();
+    changes.notify();
+    warn(`NATS is back, at ${nameOf(node.url)}`);
   }
 
   async function watch(): Promise<void> {
     while (!isClosed) {
-      const checked = node;
-      if (checked !== undefined && !(await answersPing(checked.connection))) lose(checked);
-      const better = await connectToFirst(addresses.slice(0, node && addresses.indexOf(node.url)));
-      if (better.ok && isClosed) await better.value.connection.close();
-      else if (better.ok) {
-        moveTo(better.value);
-        warn(`the bus is back, at ${nameOf(better.value.url)}`);
-      }
-      await sleep(checkEveryMs, undefined, { ref: false });
+      while (await answersPing(node.connection))
+        await sleep(checkEveryMs, undefined, { ref: false });
+      await node.connection.close();
+      changes.notify();
+      if (!isClosed) await replaceNode();
     }
   }
 
-  const first = await connectToFirst(addresses);
-  if (!first.ok) return first;
-  moveTo(first.value);
   void watch();
   return accept({
-    trouble: () => (node ? "" : `the bus ${addresses.map(nameOf).join(", ")} cannot be reached`),
+    connection: () => (node.connection.isClosed() ? undefined : node.connection),
+    onChange: changes.add,
+    trouble: () => trouble,
+    onLost: losses.add,
     async close() {
       isClosed = true;
-      if (node !== undefined) await answersPing(node.connection);
-      moveTo(undefined);
+      await node.connection.close();
     },
   });
 }
@@ -111,9 +113,11 @@ async function connectToFirst(addresses: readonly URL[]): Promise<Outcome<NatsNo
         reconnect: false,
         timeout: connectTimeoutMs,
       });
-      return accept({ url, connection });
+      if (connection.info?.jetstream) return accept({ url, connection });
+      await connection.close();
+      throw new Error("it has no JetStream. Start it with --jetstream");
     } catch (error) {
-      refusals.push(`the bus ${nameOf(url)} does not answer: ${errorMessage(error)}`);
+      refusals.push(`NATS at ${nameOf(url)} cannot be used: ${errorMessage(error)}`);
     }
   }
   return refuse(refusals.join("; "));

@@ -37,11 +37,12 @@ export function createPieceJoiner(): (
   return (receiver, piece) => {
     if (piece.length < headBytes) return undefined;
     const head = Buffer.from(piece.subarray(0, headBytes));
-    const key = `${receiver} ${head.toString("hex", 0, idBytes)}`;
     const length = head.readUInt32BE(idBytes);
     const offset = head.readUInt32BE(idBytes + 4);
     const filled = offset + piece.length - headBytes;
     if (length > maxBusMessageBytes) return undefined;
+    if (offset === 0 && filled === length) return new Uint8Array(piece.subarray(headBytes));
+    const key = `${receiver} ${head.toString("hex", 0, idBytes)}`;
     const message =
       offset === 0 ? { bytes: new Uint8Array(length), filled: 0 } : unfinished.get(key);
     unfinished.delete(key);

@@ -16,6 +16,8 @@ export const closeCode = {
   policy: 1008,
   restart: 1012,
   tryLater: 1013,
+  /** The nara can use the plaza without a tunnel. */
+  noAddress: 4503,
 } as const;
 
 export interface Connection {

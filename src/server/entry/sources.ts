@@ -54,6 +54,8 @@ export interface SourcesParts extends Pick<ServerContext, "clock" | "warn" | "me
 
 /** A longer time was spent on something else, such as collecting garbage. */
 const maxMsOfPiece = 100;
+/** No other program has run in so short a time. Asking the system for the processor time would add much to it. */
+const shortPieceMs = 0.5;
 
 const endless = { perSecond: Number.MAX_VALUE, burst: Number.MAX_VALUE };
 const ownSourceLimits: SourceLimits = {
@@ -180,8 +182,10 @@ const ignore = (): void => {};
 function startStopwatch(): () => number {
   const [beganMs, usage] = [performance.now(), process.cpuUsage()];
   return () => {
+    const elapsedMs = performance.now() - beganMs;
+    if (elapsedMs < shortPieceMs) return elapsedMs;
     const { user, system } = process.cpuUsage(usage);
-    return Math.min(performance.now() - beganMs, (user + system) / 1000);
+    return Math.min(elapsedMs, (user + system) / 1000);
   };
 }
 

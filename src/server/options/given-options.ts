@@ -29,6 +29,11 @@ export function collectOptions(
   args: readonly string[],
   environment: Environment,
 ): Outcome<GivenOptions> {
+  // Other unknown variables are ignored, but the servers would then be separate worlds.
+  if (environment.NARA_TAB_BUS || args.some((word) => /^--bus(=|$)/.test(word)))
+    return refuse(
+      "--bus is now --nats, which needs JetStream (docs/how-to/more-than-one-server.md)",
+    );
   const fromArguments = readArguments(args);
   if (!fromArguments.ok) return fromArguments;
   const given = new Map([...readEnvironment(environment), ...fromArguments.value]);

@@ -22,6 +22,8 @@ export interface OptionRow {
   readonly preset?: string;
   /** Replaces the preset where the variable `PORT` is set, as in containers and on platforms. */
   readonly onPlatform?: string;
+  /** Replaces the preset with `--nats`, because callers cannot know at which server a nara is. */
+  readonly inCluster?: string;
   /** Another option that must be given too. */
   readonly needs?: string;
   /** Other options that must not be given too. */
@@ -153,7 +155,7 @@ const domain = v.pipe(
   v.maxLength(180, "must be a domain like relay.example"),
 );
 
-const busUrl = v.pipe(
+const natsUrl = v.pipe(
   v.string(),
   v.check(
     (text) => /^(nats|tls):\/\//.test(text) && URL.canParse(text) && new URL(text).hostname !== "",
@@ -265,14 +267,24 @@ export const optionTable = {
     value: "PORT|off",
     preset: "1883",
     onPlatform: "off",
+    inCluster: "off",
     help: "port of the server's own plaza for Go naras and tools",
     schema: v.union([off, wholeNumber(0, highestPort, " or off")], "must be 0 to 65535 or off"),
   },
   residents: {
     value: "N",
     preset: String(defaultResidents),
-    help: "naras that live in the server; with --souls FILE, as many as the file has",
+    help: "naras that live in the server's first village; with --souls FILE, as many as the file has",
     schema: wholeNumber(0, limits.server.residents),
+  },
+  "village-size": {
+    value: "N|off",
+    preset: "25",
+    help: "naras that are online in a village before newcomers get another one; off: one village for all",
+    schema: v.union(
+      [off, wholeNumber(1, limits.village.clients, " or off")],
+      `must be 1 to ${limits.village.clients} or off`,
+    ),
   },
   "data-dir": {
     value: "FOLDER|off",
@@ -339,6 +351,7 @@ export const optionTable = {
     value: "FIRST-LAST|off",
     preset: "7500-7999",
     onPlatform: "off",
+    inCluster: "off",
     excludes: ["mesh-domain", "mesh-cidr"],
     help: "ports at which others call this server's naras, one for each; off: none",
     schema: v.union([off, portRange], "must be like 7500-7999 or off"),
@@ -372,12 +385,13 @@ export const optionTable = {
     help: "where naras may send requests besides announced public addresses: HOST:PORT or CIDR, with commas",
     schema: readBy(readEgressList),
   },
-  bus: {
+  nats: {
+    excludes: ["data-dir", "api"],
     value: "URL",
     preset: "",
     isList: true,
-    help: "NATS server that connects relays, so that their naras can call each other: nats://… or tls://…; several with commas",
-    schema: listOf(busUrl, beforeUrl),
+    help: "NATS with JetStream, which makes several servers one and keeps all their data: nats://… or tls://…; its nodes with commas",
+    schema: listOf(natsUrl, beforeUrl),
   },
   api: {
     value: "PORT",

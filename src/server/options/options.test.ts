@@ -23,7 +23,7 @@ test("without options, the server has its own plaza and seven residents, and onl
   expect(optionsOf("")).toMatchObject({
     ...{ host: "127.0.0.1", port: 8080, certificateFiles: undefined, isAddressUnknown: false },
     ...{ publicUrl: [], origin: [], embedOn: [], trustProxy: [] },
-    ...{ plaza: [], plazaInsecure: false, plazaTcp: 1883, bus: [] },
+    ...{ plaza: [], plazaInsecure: false, plazaTcp: 1883, nats: [] },
     ...{ residents: 7, memoryMode: memoryProfile("short"), transport: "auto" },
     ...{ manners: openManners, calmResidents: false },
     ...{ metrics: false, verbose: false, logFormat: "text" },
@@ -180,18 +180,19 @@ test("a wrong option is refused in one line that names it", () => {
       /^--mesh-ports and --mesh-cidr cannot be used together/,
     ],
     [
-      "--bus redis://me:hunter2@a",
-      /^--bus must be like nats:\/\/127.0.0.1:4222, not "redis:\/\/a"/,
+      "--nats redis://me:hunter2@a",
+      /^--nats must be like nats:\/\/127.0.0.1:4222, not "redis:\/\/a"/,
     ],
     ["--tls-cert cert.pem", /^--tls-cert needs --tls-key too/],
     ["--tls-key key.pem", /^--tls-key needs --tls-cert too/],
     ["--log-format xml", /^--log-format must be text or json/],
     ["--transport gossip --mesh-ports off", /^--transport gossip needs a mesh/],
-    ["--bus nats://a --mesh-ports off", /^--bus needs a mesh/],
+    ["--nats nats://a --plaza-tcp 1883", /^--nats needs a mesh/],
     ["--lan --host 10.0.0.1", /^--lan and --host cannot be used together/],
     ["--allow-egress localhost", /^--allow-egress: "localhost" is neither HOST:PORT nor a CIDR/],
     ["--verbose=yes", /^--verbose takes no value/],
     ["--plaza-user me", /^--plaza-user needs --plaza too/],
+    ["--bus nats://a", /^--bus is now --nats/],
     ["--plaza mqtt://plaza.example --plaza-tcp 1884", /^--plaza-tcp is for the server's own plaza/],
   ];
   for (const [line, refusal] of cases) expect(refusalOf(line), line).toMatch(refusal);
@@ -284,20 +285,27 @@ test.for([
   });
 });
 
-test("--plaza and --bus take several addresses, and a password may contain a comma", () => {
-  const { plaza, bus } = optionsOf(
-    "--plaza mqtt://me:a,b@one,mqtt://two --plaza wss://three --bus nats://one,tls://two --bus nats://three",
+test("--plaza and --nats take several addresses, and a password may contain a comma", () => {
+  const { plaza, nats } = optionsOf(
+    "--plaza mqtt://me:a,b@one,mqtt://two --plaza wss://three --nats nats://one,tls://two --nats nats://three --mesh-domain mesh.example",
   );
   expect(plaza).toMatchObject([
     { host: "one", password: "a,b" },
     { host: "two" },
     { host: "three" },
   ]);
-  expect(bus).toEqual(["nats://one", "tls://two", "nats://three"]);
+  expect(nats).toEqual(["nats://one", "tls://two", "nats://three"]);
+});
+
+test("with --nats, a server keeps nothing on its disk, and opens only the port of the page", () => {
+  expect(optionsOf("--nats nats://one")).toMatchObject({
+    ...{ dataDir: undefined, soulsFile: undefined, backup: true },
+    ...{ plazaTcp: undefined, mesh: { mode: "inside" } },
+  });
 });
 
 test("a repeated option causes a warning, unless it is a list", () => {
-  const line = "--port 1 --port 2 --bus nats://one --bus nats://two";
+  const line = "--port 1 --port 2 --nats nats://one --nats nats://two";
   expect(parseOptions(line.split(" "), {})).toMatchObject({
     value: {
       options: { port: 2 },

@@ -50,7 +50,9 @@ interface DerivedOptions {
   /** Undefined: as many as there are souls in the file that `--souls` names. */
   readonly residents: number | undefined;
   readonly manners: Manners;
-  /** Undefined: the server keeps nothing. */
+  /** Undefined: all naras live in one village. */
+  readonly villageSize: number | undefined;
+  /** Undefined: the server keeps nothing on its disk. */
   readonly dataDir: string | undefined;
   readonly isDataDirNamed: boolean;
   /** The file in the data folder, which is used unless `--souls` is given. */
@@ -111,13 +113,15 @@ function helpText(): string {
     `Each option is also an environment variable: --plaza-user is ${variableOf("plaza-user")}.`,
     "The command line replaces the environment, which replaces the configuration file.",
     "PORT, as containers and platforms set it, makes the server open only this port, on all networks.",
+    "With --nats, --plaza-tcp and --mesh-ports are off unless you give them.",
   ].join("\n");
 }
 
 function readValues(given: GivenOptions, isOnPlatform: boolean): Outcome<Values> {
   const values: Record<string, unknown> = {};
-  for (const [name, { value, preset, onPlatform, schema }] of optionRows) {
-    const standard = value === undefined ? "off" : (isOnPlatform && onPlatform) || preset;
+  for (const [name, { value, preset, onPlatform, inCluster, schema }] of optionRows) {
+    const special = (given.has("nats") && inCluster) || (isOnPlatform && onPlatform);
+    const standard = value === undefined ? "off" : special || preset;
     const { text, label } = given.get(name) ?? { text: standard, label: `--${name}` };
     if (text === undefined) continue;
     const parsed = v.safeParse(schema, text, { abortEarly: true });
@@ -146,7 +150,7 @@ function conflictIn(given: GivenOptions, values: Values): string | undefined {
     if (other) return `${labelOf(name)} and ${other} cannot be used together. Use only one`;
   }
   const needsMesh =
-    values.transport === "gossip" ? `${labelOf("transport")} gossip` : labelOf("bus");
+    values.transport === "gossip" ? `${labelOf("transport")} gossip` : labelOf("nats");
   if (needsMesh !== undefined && addressingFrom(values) === undefined) {
     return `${needsMesh} needs a mesh. With --plaza or --plaza-tcp, give ports for it with --mesh-ports`;
   }
@@ -167,7 +171,8 @@ function optionsFrom(
   const host = values.lan ? "0.0.0.0" : values.host;
   const meshHost = values.meshHost ?? meshHostOf(host, publicUrl) ?? lanAddresses[0];
   const standardDir = souls === undefined ? defaultDataDir : souls && `${souls}.data`;
-  const dataDir = (values.dataDir ?? standardDir) || undefined;
+  const isInCluster = values.nats.length > 0;
+  const dataDir = (!isInCluster && (values.dataDir ?? standardDir)) || undefined;
   return {
     ...values,
     host,
@@ -182,10 +187,12 @@ function optionsFrom(
       password: values.plazaPass ?? url.password,
     })),
     plazaTcp: values.plaza.length === 0 ? values.plazaTcp : undefined,
+    // Only the server's own plaza can be divided.
+    villageSize: values.plaza.length === 0 ? values.villageSize : undefined,
     residents: typeof souls === "string" && !given.has("residents") ? undefined : values.residents,
     manners: { ...openManners, readOnly: values.readOnly, quietHours: values.quietHours ?? null },
     dataDir,
-    backup: values.backup && dataDir !== undefined,
+    backup: values.backup && (isInCluster || dataDir !== undefined),
     isDataDirNamed: given.has("data-dir"),
     soulsFile: dataDir && join(dataDir, "souls"),
     blocklist: values.blocklist ?? (dataDir && join(dataDir, "blocklist")),

@@ -3,10 +3,12 @@
  * nothing for later (docs/explanation/server.md, The plaza).
  *
  * Delivering takes time for each copy. So messages wait here, and are delivered in short slices between
- * which the server does its other work.
+ * which the server does its other work. Each slice costs a write to each socket. So after a slice that has
+ * delivered everything, the next messages wait a moment and are written together.
  */
 import mqttPacket from "mqtt-packet";
-import type { Clock } from "../../nara/base/ports.ts";
+import { after } from "../../adapters/clock.ts";
+import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
 import { bytesPerPiece } from "../entry/connection.ts";
 import { filtersMatching } from "./topics.ts";
@@ -44,13 +46,21 @@ export interface Broker {
 
 /** The bytes of one slice fit into the queue of a reader that keeps up. */
 const slice = { ms: 10, bytes: limits.connection.queueBytes / 8 };
+const gatheringMs = 20;
 
 export function createBroker(clock: Pick<Clock, "monotonicMs">): Broker {
   const members = new Set<Member>();
   const subscribers = new Map<string, Set<Member>>();
   const waiting: PlazaMessage[] = [];
   let waitingBytes = 0;
-  let nextSlice: NodeJS.Immediate | undefined;
+  let cancelSlice: Cancel | undefined;
+  let lastSliceMs = Number.NEGATIVE_INFINITY;
+
+  const planSlice = (delayMs: number): Cancel => {
+    if (delayMs > 0) return after(delayMs, deliverSlice);
+    const immediate = setImmediate(deliverSlice);
+    return () => clearImmediate(immediate);
+  };
 
   const deliverSlice = (): void => {
     const endMs = clock.monotonicMs() + slice.ms;
@@ -64,8 +74,9 @@ export function createBroker(clock: Pick<Clock, "monotonicMs">): Broker {
       ]);
       for (const reader of new Set(readers)) reader.deliver(message);
     }
-    clearImmediate(nextSlice);
-    nextSlice = waiting.length > 0 ? setImmediate(deliverSlice) : undefined;
+    lastSliceMs = clock.monotonicMs();
+    cancelSlice?.();
+    cancelSlice = waiting.length > 0 ? planSlice(0) : undefined;
   };
 
   return {
@@ -98,7 +109,7 @@ export function createBroker(clock: Pick<Clock, "monotonicMs">): Broker {
       const message = messageOn(topic, payload);
       waitingBytes += sizeOf(message);
       waiting.push(message);
-      nextSlice ??= setImmediate(deliverSlice);
+      cancelSlice ??= planSlice(lastSliceMs + gatheringMs - clock.monotonicMs());
       return true;
     },
     flush() {

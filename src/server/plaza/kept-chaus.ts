@@ -29,7 +29,7 @@ export interface KeptChaus {
 
 export interface KeptChausParts extends Pick<ServerContext, "clock" | "crypto"> {
   readonly store: Store;
-  /** "" for the main plaza. */
+  /** Its label. */
   readonly village: string;
   publish(chau: Uint8Array): void;
 }

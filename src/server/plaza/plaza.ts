@@ -1,18 +1,20 @@
 /**
- * A plaza of this server: the main one, or a village, which has a name and its own numbers. Clients speak
- * MQTT (client-session.ts), and the naras of this process are called directly. With an uplink, all messages
- * go through a broker elsewhere.
+ * The plaza of one village at this server. Clients speak MQTT (client-session.ts), and the naras of this process
+ * are called directly. With an uplink, all messages go through a broker elsewhere, or over the bus.
  *
  * A message of a client is dropped if its source publishes too much, if it would stop Go naras
  * (harmful-messages.ts), or if it is one of too many requests for a nara's events.
  */
+
 import { LRUCache } from "lru-cache";
 import { leftReason } from "../../adapters/plaza/reasons.ts";
+import { keptChauTopic } from "../../adapters/plaza/village-connection.ts";
 import type { Plaza, PlazaAttempt, PlazaLink, PlazaQos } from "../../nara/base/ports.ts";
+import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { chauTopic } from "../../nara/events/chau.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
-import { createTokenBucket, type Rate, type TokenBucket } from "../base/token-bucket.ts";
+import { createTokenBucket, type TokenBucket } from "../base/token-bucket.ts";
 import { type Blocklist, blockedText } from "../entry/blocklist.ts";
 import { type Connection, closeCode } from "../entry/connection.ts";
 import { overLimit } from "../entry/source.ts";
@@ -24,6 +26,8 @@ import { maxIntroductionBytes } from "./introductions.ts";
 import { createKeptChaus, type KeptChaus, returnToPlazaMs } from "./kept-chaus.ts";
 import { sendersOf } from "./senders.ts";
 import type { Uplink } from "./uplink.ts";
+import type { VillageId } from "./village-id.ts";
+import { labelOf, limitsOf } from "./village-id.ts";
 
 export interface ServerPlaza extends Plaza {
   /** @param recentMessagesOn what this client gets when it subscribes with exactly this filter */
@@ -44,14 +48,6 @@ export interface PlazaParts extends ServerContext {
   readonly blocklist: Blocklist;
 }
 
-export interface PlazaSettings {
-  /** "" for the main plaza. */
-  readonly village: string;
-  readonly clients: number;
-  readonly eventRequests: Rate;
-  readonly uplink?: Uplink | undefined;
-}
-
 /** What a client has said about itself. */
 interface PlazaClient {
   name: string;
@@ -62,9 +58,10 @@ interface PlazaClient {
 
 const goingAwayText = "the plaza's server is going away";
 
-export function createPlaza(parts: PlazaParts, settings: PlazaSettings): ServerPlaza {
+export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Uplink): ServerPlaza {
   const { clock, log, warn, metrics, blocklist } = parts;
-  const { village, uplink } = settings;
+  const [settings, place] = [limitsOf(village), labelOf(village)];
+  const isOfWebsite = typeof village === "string";
   const broker = createBroker(clock);
   const clients = new Map<Connection, PlazaClient>();
   const eventRequests = new LRUCache<string, TokenBucket>({ maxSize: limits.server.remembered });
@@ -76,13 +73,14 @@ export function createPlaza(parts: PlazaParts, settings: PlazaSettings): ServerP
     uplink?.publish(sender, topic, payload, qos) ?? broker.publish(topic, payload);
   const chaus = createKeptChaus({
     ...parts,
-    village,
+    village: place,
     publish: (one) => publish("", chauTopic, one, 0),
   });
 
   uplink?.onFrame(({ topic, payload, retained }) => {
     if (retained || payload.length > limits.connection.packetBytes) return;
-    if (!blocklist.hasNara(...sendersOf(payload))) broker.publish(topic, payload);
+    if (topic === keptChauTopic) void chaus.cancelByLater(fromUtf8(payload), () => true);
+    else if (!blocklist.hasNara(...sendersOf(payload))) broker.publish(topic, payload);
   });
   uplink?.onLost((reason) => {
     for (const member of broker.members()) member.close(closeCode.restart, reason);
@@ -106,10 +104,10 @@ export function createPlaza(parts: PlazaParts, settings: PlazaSettings): ServerP
   const admit: ServerPlaza["admit"] = (connection, recentMessagesOn = () => []) => {
     const { source } = connection;
     if (clients.size >= settings.clients) {
-      warn("plaza", `${village || "the plaza"} is full, with ${settings.clients} clients`);
+      warn("plaza", `${place} is full, with ${settings.clients} clients`);
       return connection.close(closeCode.tryLater, "the plaza is full");
     }
-    const leavePlace = source.takePlace(`plaza ${village}`, settings.clients);
+    const leavePlace = source.takePlace(place, settings.clients);
     if (leavePlace === undefined) return connection.close(closeCode.tryLater, overLimit.places);
     const client: PlazaClient = { name: "", senders: [], keptChau: "" };
     const label = (): string => client.name || source.network;
@@ -151,7 +149,11 @@ export function createPlaza(parts: PlazaParts, settings: PlazaSettings): ServerP
       },
       keepChau(chau) {
         client.keptChau = chau.length > maxIntroductionBytes ? "" : chau.toString();
-        void chaus.cancelByLater(client.keptChau, () => source.mayRequest(limits.cost.proof));
+        const mayVerify = (): boolean => source.mayRequest(limits.cost.proof);
+        // A reader has no tunnel. So only its new chau tells its earlier server that it is back.
+        if (!isOfWebsite || uplink === undefined)
+          void chaus.cancelByLater(client.keptChau, mayVerify);
+        else if (mayVerify()) publish("", keptChauTopic, utf8(client.keptChau), 0);
       },
     });
   };
@@ -184,7 +186,8 @@ export function createPlaza(parts: PlazaParts, settings: PlazaSettings): ServerP
   };
 
   return {
-    address: uplink?.addresses.join(", ") ?? (village ? "this village" : "this server's own plaza"),
+    address:
+      uplink?.addresses.join(", ") || (isOfWebsite ? "this village" : "this server's own plaza"),
     connect,
     admit,
     chaus,

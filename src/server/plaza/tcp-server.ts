@@ -1,4 +1,4 @@
-/** The port at which Go naras and tools reach the main plaza (`--plaza-tcp`). */
+/** The port at which Go naras and tools reach the first village (`--plaza-tcp`). */
 import { createServer, type Server } from "node:net";
 import { type Connection, closeCode, tcpConnection } from "../entry/connection.ts";
 import { overLimit } from "../entry/source.ts";

@@ -18,7 +18,7 @@ import type { ServerContext } from "../base/context.ts";
 import { createFairSender, type FairSender } from "./fair-sender.ts";
 
 export interface Uplink {
-  /** Of all brokers, without credentials. */
+  /** Of all brokers, without credentials. Empty for a bridge (bridge.ts). */
   readonly addresses: readonly string[];
   readonly publish: FairSender["publish"];
   onFrame(listener: (frame: PlazaFrame) => void): Cancel;

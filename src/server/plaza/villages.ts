@@ -1,90 +1,300 @@
 /**
- * Villages: each website that embeds naras has a small plaza of its own, where its readers meet
- * (docs/explanation/embedding.md). A village opens when its first reader comes, and closes a minute after
- * the last one has left. It has residents of its own, without a mesh, so nothing that is said there
- * leaves it.
+ * Villages (docs/explanation/villages.md). Each server opens the plaza of a village for its own clients. The
+ * residents run on the one server that has the village's lease, while the village has naras at any server.
+ *
+ * | state | meaning |
+ * |---|---|
+ * | guest | no residents run here. If the village has naras, this server tries to take the lease |
+ * | host | the residents run here, until the village has been empty for a while or the lease is lost |
+ * | changing | the residents start or stop |
+ *
+ * The first village is always open. Any other one rests when it is empty, and then takes no memory and no time.
  */
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
-import type { Cancel, Plaza } from "../../nara/base/ports.ts";
+
+import type { Outcome } from "../../nara/base/outcome.ts";
+import { accept, refuse } from "../../nara/base/outcome.ts";
+import type { Cancel } from "../../nara/base/ports.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
 import { limits } from "../base/limits.ts";
-import { type Connection, closeCode } from "../entry/connection.ts";
-import { overLimit, type Source } from "../entry/source.ts";
-import { createPlaza, type PlazaParts, type ServerPlaza } from "./plaza.ts";
+import type { Census } from "../cluster/census.ts";
+import type { Lease, Leases } from "../cluster/leases.ts";
+import type { Connection } from "../entry/connection.ts";
+import { closeCode } from "../entry/connection.ts";
+import type { Source } from "../entry/source.ts";
+import { overLimit } from "../entry/source.ts";
+import type { PlazaParts, ServerPlaza } from "./plaza.ts";
+import { createPlaza } from "./plaza.ts";
+import type { Uplink } from "./uplink.ts";
+import type { VillageId } from "./village-id.ts";
+import { labelOf, limitsOf } from "./village-id.ts";
+
+export interface VillageResidents {
+  /** Resolves when all are on the plaza. */
+  readonly joined: Promise<unknown>;
+  /** @param isReplaced another server may run them already. So they neither say chau nor write anything */
+  stop(isReplaced: boolean): Promise<void>;
+}
 
 export interface VillagesParts extends PlazaParts {
-  /** The only villages that may open. An empty list means all. */
-  readonly names: readonly string[];
-  startResidents(plaza: Plaza): { stop(): Promise<void> };
+  readonly leases: Leases;
+  readonly census: Census;
+  /** The only websites that may have a village. An empty list means all. */
+  readonly websites: readonly string[];
+  uplinkOf(village: VillageId): Uplink | undefined;
+  startResidents(village: VillageId, plaza: ServerPlaza): Promise<VillageResidents>;
+}
+
+/** A nara counts for the size of its village, and keeps the residents there, until it leaves its seat. */
+export interface Seat {
+  readonly plaza: ServerPlaza;
+  /** Resolves when the residents have joined, or when it is clear that they do not run here. */
+  whenReady(): Promise<void>;
+  /** Call it once. */
+  leave(): void;
 }
 
 export interface Villages {
-  /** Opens the village if it is closed. */
-  admit(name: string, connection: Connection): void;
-  /** Disconnects all readers. */
+  readonly first: ServerPlaza;
+  /** Undefined unless the village is open at this server. */
+  plazaOf(village: VillageId): ServerPlaza | undefined;
+  /** The naras with a seat, at all servers. */
+  sizeOf(village: VillageId): number;
+  /** Opens the village if it rests. A refusal is for the nara's person. */
+  seat(village: VillageId, source: Source): Outcome<Seat>;
+  /** Takes a WebSocket for a plaza. A reader of a website gets a seat. Other naras get theirs with their tunnel. */
+  admit(village: VillageId, connection: Connection): void;
+  /** Runs the residents of at most so many own villages, of which it keeps the earliest. */
+  hostAtMost(count: number): void;
+  gauges(): Readonly<Record<"villages_open" | "villages_hosted" | "plaza_clients", number>>;
+  /** Before this, no residents run. */
+  startHosting(): void;
+  /** The residents hear the chaus that still wait, and leave. Other servers can take them over. */
+  stopHosting(): Promise<void>;
+  /** Disconnects all clients. */
   stop(): Promise<void>;
 }
 
+type VillageState =
+  | { readonly is: "guest" }
+  | { readonly is: "host"; readonly lease: Lease; readonly residents: VillageResidents }
+  | { readonly is: "changing"; readonly done: Promise<void> };
+
 interface Village {
+  readonly id: VillageId;
   readonly plaza: ServerPlaza;
-  /** Stops the timer that closes the empty village. */
-  keepOpen: Cancel;
-  close(): Promise<void>;
+  /** The village counts for the source that has woken it last. */
+  leavePlace: Cancel;
+  state: VillageState;
+  /** Seats and clients at this server. */
+  users: number;
+  /** When it last had a user here, and a seat anywhere. Monotonic. */
+  usedAtMs: number;
+  inhabitedAtMs: number;
 }
 
+const tendEveryMs = 2000;
+const noRoomText = "this server has no room for another village";
+
 export function createVillages(parts: VillagesParts): Villages {
-  const { clock, warn, names } = parts;
-  const villages = new Map<string, Village>();
-  const isEmpty = ({ plaza }: Village): boolean => plaza.clientNames().length === 0;
+  const { clock, log, warn, census, websites } = parts;
+  const villages = new Map<VillageId, Village>();
+  /** For each kind, the villages whose residents run here, the earliest first. */
+  const own = { hosted: new Set<Village>(), room: limits.village.hosted };
+  const ofWebsites = { hosted: new Set<Village>(), room: limits.website.hosted };
+  let isHosting = false;
+  let stopTending: Cancel = () => {};
 
-  /** The village counts for the source that has opened it. */
-  const open = (name: string, source: Source): Outcome<Village> => {
-    if (!source.mayRequest(limits.cost.village)) return refuse(overLimit.requests);
-    if (villages.size >= limits.village.open) void [...villages.values()].find(isEmpty)?.close();
-    if (villages.size >= limits.village.open) {
-      warn("plaza", `${villages.size} villages are open. --embed-on limits who may have one.`);
-      return refuse("this server has no room for another village");
+  const kindOf = (id: VillageId) => (typeof id === "number" ? own : ofWebsites);
+  const sizeOf = (id: VillageId): number => census.count(labelOf(id));
+  const isInhabited = (id: VillageId): boolean => id === firstVillage || sizeOf(id) > 0;
+  const isRecent = (atMs: number): boolean => clock.monotonicMs() - atMs < limits.plaza.emptyMs;
+  const hasRoomFor = (village: Village): boolean => {
+    const { hosted, room } = kindOf(village.id);
+    const rank = hosted.has(village) ? [...hosted].indexOf(village) : hosted.size;
+    return rank < room || village.id === firstVillage;
+  };
+
+  const takeResidents = async (village: Village): Promise<VillageState> => {
+    const { id, plaza } = village;
+    const lease = await parts.leases.take(labelOf(id));
+    // Other villages may have taken the last room meanwhile.
+    if (lease === undefined || !hasRoomFor(village)) {
+      await lease?.release();
+      return { is: "guest" };
     }
-    const leavePlace = source.takePlace("villages", limits.village.open);
-    if (leavePlace === undefined) return refuse("too many villages were opened from your address");
-    const plaza = createPlaza(parts, { ...limits.village, village: name });
-    const residents = parts.startResidents(plaza);
-    const village: Village = {
-      plaza,
-      keepOpen: () => {},
-      async close() {
-        village.keepOpen();
-        villages.delete(name);
-        leavePlace();
-        await residents.stop();
-        await plaza.stop();
-      },
-    };
-    villages.set(name, village);
-    return accept(village);
+    kindOf(id).hosted.add(village);
+    log({ level: "info", service: "plaza", text: `the residents of ${labelOf(id)} run here` });
+    return { is: "host", lease, residents: await parts.startResidents(id, plaza) };
+  };
+  const giveUpResidents = async (
+    { id }: Village,
+    { lease, residents }: Extract<VillageState, { is: "host" }>,
+  ): Promise<VillageState> => {
+    if (!lease.isHeld()) warn("plaza", `the lease of ${labelOf(id)} is lost`);
+    await residents.stop(!lease.isHeld());
+    await lease.release();
+    return { is: "guest" };
+  };
+  const change = (village: Village, next: Promise<VillageState>): void => {
+    const done = next.then((state) => {
+      village.state = state;
+    });
+    village.state = { is: "changing", done };
   };
 
-  const closeLaterIfEmpty = (name: string, village: Village): void => {
-    village.keepOpen();
-    if (!isEmpty(village) || villages.get(name) !== village) return;
-    village.keepOpen = clock.after(limits.village.emptyMs, () => void village.close());
+  /** Decides everything about one village. */
+  const tend = (village: Village): void => {
+    const { id, state } = village;
+    if (village.users > 0 || id === firstVillage) village.usedAtMs = clock.monotonicMs();
+    if (isInhabited(id)) village.inhabitedAtMs = clock.monotonicMs();
+    const mayHost = isHosting && hasRoomFor(village);
+    if (state.is === "host") {
+      if (mayHost && state.lease.isHeld() && isRecent(village.inhabitedAtMs)) return;
+      kindOf(id).hosted.delete(village);
+      change(village, giveUpResidents(village, state));
+    } else if (state.is === "guest" && !isRecent(village.usedAtMs)) {
+      villages.delete(id);
+      village.leavePlace();
+      void village.plaza.stop();
+    } else if (state.is === "guest" && mayHost && isInhabited(id)) {
+      change(village, takeResidents(village));
+    }
   };
+  const tendAll = (): void => {
+    for (const village of villages.values()) tend(village);
+    stopTending = clock.after(tendEveryMs, tendAll);
+  };
+
+  const add = (id: VillageId): Village => {
+    const plaza = createPlaza(parts, id, parts.uplinkOf(id));
+    const times = { usedAtMs: clock.monotonicMs(), inhabitedAtMs: Number.NEGATIVE_INFINITY };
+    const village: Village = {
+      id,
+      plaza,
+      leavePlace() {},
+      state: { is: "guest" },
+      users: 0,
+      ...times,
+    };
+    villages.set(id, village);
+    return village;
+  };
+  const open = (id: VillageId, source: Source): Outcome<Village> => {
+    const known = villages.get(id);
+    if (known !== undefined) return accept(known);
+    if (villages.size >= limits.server.connections) return refuse(noRoomText);
+    if (!source.mayRequest(limitsOf(id).cost)) return refuse(overLimit.requests);
+    return accept(add(id));
+  };
+
+  /** An empty village gives way. @returns false if the residents of this one could run nowhere */
+  const makeRoomFor = (id: VillageId): boolean => {
+    const { hosted, room } = kindOf(id);
+    if (hosted.size < room) return true;
+    const empty = [...hosted].find((one) => one.state.is === "host" && !isInhabited(one.id));
+    if (empty === undefined) {
+      const advice =
+        typeof id === "number" ? "Add a server." : "--embed-on limits who may have one.";
+      warn("plaza", `${hosted.size} villages are open. ${advice}`);
+      return false;
+    }
+    empty.inhabitedAtMs = Number.NEGATIVE_INFINITY;
+    tend(empty);
+    return true;
+  };
+
+  /** @returns ends the use */
+  const use = (village: Village, leaveSeat: Cancel = () => {}): Cancel => {
+    village.users += 1;
+    tend(village);
+    return () => {
+      tend(village);
+      village.users -= 1;
+      leaveSeat();
+    };
+  };
+
+  const whenSettled = async (village: Village): Promise<VillageState> => {
+    if (village.state.is === "changing") await village.state.done;
+    return village.state;
+  };
+
+  /** Opens a village that has no residents anywhere. */
+  const wake = (id: VillageId, source: Source): Outcome<Village> => {
+    const places = limitsOf(id).ofSource / limits.source.share;
+    const leavePlace = source.takePlace(`villages of a ${typeof id}`, places);
+    if (leavePlace === undefined) return refuse("too many villages were opened from your address");
+    const village = makeRoomFor(id) ? open(id, source) : refuse(noRoomText);
+    if (village.ok) {
+      village.value.leavePlace();
+      village.value.leavePlace = leavePlace;
+    } else leavePlace();
+    return village;
+  };
+
+  const seat: Villages["seat"] = (id, source) => {
+    const isAwake = isInhabited(id) || villages.get(id)?.state.is === "host";
+    const village = isAwake ? open(id, source) : wake(id, source);
+    if (!village.ok) return village;
+    return accept({
+      plaza: village.value.plaza,
+      leave: use(village.value, census.add(labelOf(id))),
+      async whenReady() {
+        const state = await whenSettled(village.value);
+        if (state.is === "host") await state.residents.joined;
+      },
+    });
+  };
+
+  const enter = (id: VillageId, source: Source): Outcome<Omit<Seat, "whenReady">> => {
+    if (typeof id === "string") return seat(id, source);
+    const village = open(id, source);
+    return village.ok ? accept({ plaza: village.value.plaza, leave: use(village.value) }) : village;
+  };
+
+  const all = (): readonly Village[] => [...villages.values()];
 
   return {
-    admit(name, connection) {
-      if (names.length > 0 && !names.includes(name)) {
-        const allowed = `With --embed-on, its name must be one of: ${names.join(", ")}.`;
-        warn("plaza", `Refused the village ${JSON.stringify(name)}. ${allowed}`);
+    first: add(firstVillage).plaza,
+    plazaOf: (id) => villages.get(id)?.plaza,
+    sizeOf,
+    seat,
+    admit(id, connection) {
+      if (typeof id === "string" && websites.length > 0 && !websites.includes(id)) {
+        const allowed = `With --embed-on, its name must be one of: ${websites.join(", ")}.`;
+        warn("plaza", `Refused the village ${JSON.stringify(id)}. ${allowed}`);
         return connection.close(closeCode.policy, "this server has no village with this name");
       }
-      const known = villages.get(name);
-      const village = known === undefined ? open(name, connection.source) : accept(known);
-      if (!village.ok) return connection.close(closeCode.tryLater, village.refusal);
-      village.value.plaza.admit(connection);
-      closeLaterIfEmpty(name, village.value);
-      connection.onClose(() => closeLaterIfEmpty(name, village.value));
+      const entered = enter(id, connection.source);
+      if (!entered.ok) return connection.close(closeCode.tryLater, entered.refusal);
+      connection.onClose(entered.value.leave);
+      entered.value.plaza.admit(connection);
+    },
+    hostAtMost(count) {
+      own.room = count;
+    },
+    gauges: () => ({
+      villages_open: villages.size,
+      villages_hosted: all().filter(({ state }) => state.is === "host").length,
+      plaza_clients: all().reduce((sum, { plaza }) => sum + plaza.clientNames().length, 0),
+    }),
+    startHosting() {
+      isHosting = true;
+      tendAll();
+    },
+    async stopHosting() {
+      stopTending();
+      await Promise.all(all().map(({ plaza }) => plaza.flush()));
+      isHosting = false;
+      const rest = async (village: Village): Promise<void> => {
+        await whenSettled(village);
+        tend(village);
+        await whenSettled(village);
+      };
+      await Promise.all(all().map(rest));
     },
     async stop() {
-      await Promise.all([...villages.values()].map((village) => village.close()));
+      await Promise.all(all().map(({ plaza }) => plaza.stop()));
     },
   };
 }

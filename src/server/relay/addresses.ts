@@ -71,7 +71,7 @@ export function createHostAddresses(
         });
         const opened = await listening;
         if (!opened.ok) listening = undefined;
-        if (!opened.ok) return refuse([closeCode.tryLater, opened.refusal]);
+        if (!opened.ok) return refuse([closeCode.noAddress, opened.refusal]);
       }
       names.add(name);
       return accept(`${name}.${domain}:${port}`);

@@ -12,12 +12,18 @@ import type { Bus } from "../cluster/bus.ts";
 import type { Source } from "../entry/source.ts";
 import { answerOf, type Call, type CallResult, readWhole } from "./calls.ts";
 
+/** Only naras of the same village can call a nara. */
+export interface BusAddress {
+  readonly village: number;
+  readonly meshIp: string;
+}
+
 /**
  * Lets other relays call the nara with this address.
  *
  * @param source of the nara. Its answers count as its memory until they are complete
  */
-export const serveOnBus = (bus: Bus, address: string, source: Source, call: Call) =>
+export const serveOnBus = (bus: Bus, address: BusAddress, source: Source, call: Call) =>
   bus.subscribe(subjectOf(address), async (message) => {
     const request = unpack(message);
     if (request?.frame.type !== "request") return undefined;
@@ -36,7 +42,7 @@ export const serveOnBus = (bus: Bus, address: string, source: Source, call: Call
 /** Undefined if no relay has this address, or the bus is lost. */
 export async function callOnBus(
   bus: Bus,
-  address: string,
+  address: BusAddress,
   ...[head, body]: Parameters<Call>
 ): Promise<CallResult | undefined> {
   const request = pack({ type: "request", stream: 1, head }, body);
@@ -47,7 +53,8 @@ export async function callOnBus(
   return refuse(frame?.type === "cancel" ? frame.reason : "failed");
 }
 
-const subjectOf = (address: string): string => `nara at ${authorityOfMeshIp(address)?.text}`;
+const subjectOf = ({ village, meshIp }: BusAddress): string =>
+  `nara in ${village} at ${authorityOfMeshIp(meshIp)?.text}`;
 
 function pack(frame: TunnelFrame, body: Uint8Array = new Uint8Array()): Uint8Array {
   const encoded = encodeFrame(frame) ?? new Uint8Array();

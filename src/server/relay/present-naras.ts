@@ -1,14 +1,17 @@
 /**
- * The naras that are at this relay now: residents, and visitors with a tunnel. Each has a name of its own, an
- * address, and a subscription on the bus. If the same nara comes again, here or at another relay, the newer
+ * The naras that are at this relay now: residents, and visitors with a tunnel. Each has a name of its own, a
+ * village, an address, and subscriptions on the bus. If the same nara comes again, here or at another relay, the newer
  * connection stays.
  */
+
 import { randomUUID } from "node:crypto";
+import { createBoundedSet } from "../../nara/base/bounded-set.ts";
 import type { MeshHint } from "../../nara/base/mesh-transport.ts";
 import { refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { waitAtMost } from "../../nara/base/wait-at-most.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import { closeCode } from "../entry/connection.ts";
 import type { Source } from "../entry/source.ts";
@@ -17,7 +20,11 @@ import type { MeshAddresses, TunnelRefusal } from "./addresses.ts";
 import { serveOnBus } from "./bus-calls.ts";
 import type { Call } from "./calls.ts";
 
-export interface ArrivingNara extends NaraKey {
+export interface NaraInVillage extends NaraKey {
+  readonly village: number;
+}
+
+export interface ArrivingNara extends NaraInVillage {
   readonly source: Source;
   /**
    * Gives the nara its address.
@@ -30,12 +37,18 @@ export interface ArrivingNara extends NaraKey {
   dismiss(...refusal: TunnelRefusal): void;
 }
 
-export interface PresentNara extends MeshHint, Pick<ArrivingNara, "source" | "dismiss"> {
+export interface PresentNara
+  extends MeshHint,
+    Pick<ArrivingNara, "village" | "source" | "dismiss"> {
   readonly call: Call;
 }
 
 export interface PresentNaras {
   readonly byName: ReadonlyMap<string, PresentNara>;
+  /** Finds a nara of this village, also at another relay. */
+  find(village: number, name: string): Promise<MeshHint | undefined>;
+  /** Whether the nara has come to another relay since this one has started. It may have left again. */
+  hasComeElsewhere(name: string): boolean;
   /** Welcomes the nara, or dismisses it. Its name must be claimed already. */
   add(nara: ArrivingNara): Promise<void>;
 }
@@ -43,66 +56,96 @@ export interface PresentNaras {
 export interface PresentNarasParts {
   readonly clock: Pick<Clock, "after">;
   readonly bus: Bus;
-  readonly addresses: MeshAddresses;
+  addressesIn(village: number): MeshAddresses;
   /** The nara has arrived at this relay or another one. */
-  onArrival(nara: NaraKey): void;
+  onArrival(nara: NaraKey, village: number): void;
 }
 
-/** A message is `RELAY KEY NAME`. */
+/** A message is `RELAY VILLAGE KEY NAME`. */
 const arrivalSubject = "arrivals";
-/** How long a nara waits until other relays can reach it. The bus may be slow. */
+/** The answer is `KEY ADDRESS`. */
+const lookUpSubject = (village: number, name: string): string => `nara in ${village} named ${name}`;
+/** How long a nara waits for other relays. The bus may be slow. */
 const maxWaitForBusMs = 1000;
 
 export function createPresentNaras(parts: PresentNarasParts): PresentNaras {
-  const { clock, bus, addresses } = parts;
+  const { clock, bus } = parts;
   const relayId = randomUUID();
   const byName = new Map<string, PresentNara>();
+  const elsewhere = createBoundedSet(limits.server.remembered);
   /** The naras with one name arrive one after the other. */
   const arrivals = new Map<string, Promise<unknown>>();
 
-  const dismissEarlier = ({ name, publicKey }: NaraKey): void => {
+  const dismissEarlier = ({ name, publicKey }: NaraKey, village: number): void => {
     const earlier = byName.get(name);
     if (earlier?.publicKey === publicKey)
       earlier.dismiss(closeCode.policy, "opened again elsewhere");
-    parts.onArrival({ name, publicKey });
+    parts.onArrival({ name, publicKey }, village);
   };
   bus.subscribe(arrivalSubject, (message) => {
-    const [relay, publicKey = "", name = ""] = fromUtf8(message).split(" ");
-    if (relay !== relayId) dismissEarlier({ name, publicKey });
+    const [relay, village, publicKey = "", name = ""] = fromUtf8(message).split(" ");
+    if (relay === relayId) return undefined;
+    elsewhere.add(name);
+    dismissEarlier({ name, publicKey }, Number(village));
     return undefined;
   });
 
   const arrive = async (nara: ArrivingNara): Promise<void> => {
-    const { name, publicKey, source, dismiss } = nara;
-    dismissEarlier(nara);
+    const { name, publicKey, village, source, dismiss } = nara;
+    const addresses = parts.addressesIn(village);
+    dismissEarlier(nara, village);
     if (byName.has(name)) return dismiss(...nameOfAnotherKey(name));
-    bus.publish(arrivalSubject, utf8(`${relayId} ${publicKey} ${name}`));
+    bus.publish(arrivalSubject, utf8(`${relayId} ${village} ${publicKey} ${name}`));
     const address = await addresses.take(name, source);
     if (!address.ok) return dismiss(...address.refusal);
+    const meshIp = address.value;
     let hasLeft = false;
     let callNara: Call | undefined;
     const call: Call = async (...request) => callNara?.(...request) ?? refuse("unreachable");
-    const onBus = serveOnBus(bus, addresses.onBus(address.value), source, call);
+    const onBus = serveOnBus(bus, { village, meshIp: addresses.onBus(meshIp) }, source, call);
+    const lookUps = bus.subscribe(lookUpSubject(village, name), async () =>
+      utf8(`${publicKey} ${meshIp}`),
+    );
     const leave = (): void => {
       if (hasLeft) return;
       hasLeft = true;
       byName.delete(name);
       onBus.cancel();
+      lookUps.cancel();
       addresses.release(name);
     };
     await waitAtMost(clock, maxWaitForBusMs, onBus.ready);
-    callNara = nara.welcome(address.value, leave);
+    callNara = nara.welcome(meshIp, leave);
     if (callNara === undefined) return leave();
     const dismissAndLeave: PresentNara["dismiss"] = (...refusal) => {
       dismiss(...refusal);
       leave();
     };
-    const meshIp = address.value;
-    byName.set(name, { name, publicKey, meshIp, source, call: callNara, dismiss: dismissAndLeave });
+    byName.set(name, {
+      name,
+      publicKey,
+      meshIp,
+      village,
+      source,
+      call: callNara,
+      dismiss: dismissAndLeave,
+    });
   };
 
   return {
     byName,
+    hasComeElsewhere: (name) => elsewhere.has(name),
+    async find(village, name) {
+      const here = byName.get(name);
+      if (here?.village === village) return here;
+      const answer = await bus.request(
+        lookUpSubject(village, name),
+        new Uint8Array(),
+        maxWaitForBusMs,
+      );
+      const [publicKey = "", meshIp] = answer.ok ? fromUtf8(answer.value).split(" ") : [];
+      return meshIp === undefined ? undefined : { name, publicKey, meshIp };
+    },
     async add(nara) {
       const arrived = Promise.resolve(arrivals.get(nara.name)).then(() => arrive(nara));
       arrivals.set(nara.name, arrived);

@@ -2,9 +2,12 @@
  * The relay: it gives naras that cannot be called an address on the mesh, and forwards their calls
  * (docs/reference/server.md, The mesh). This file puts its parts together.
  */
+
 import type { Guide, MeshTransport } from "../../nara/base/mesh-transport.ts";
 import { refuse } from "../../nara/base/outcome.ts";
+import type { Cancel } from "../../nara/base/ports.ts";
 import { meshPort } from "../../nara/mesh/wire/address.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { waitUntil } from "../base/wait-until.ts";
@@ -13,8 +16,8 @@ import { type Blocklist, blockedText } from "../entry/blocklist.ts";
 import { type Connection, closeCode } from "../entry/connection.ts";
 import type { RequestRules } from "../entry/request-rules.ts";
 import type { Sources } from "../entry/sources.ts";
-import type { NaraKey } from "../plaza/introductions.ts";
-import type { ServerPlaza } from "../plaza/plaza.ts";
+import type { Homes } from "../plaza/homes.ts";
+import type { Villages } from "../plaza/villages.ts";
 import type { Store } from "../store/store.ts";
 import {
   type Addressing,
@@ -23,13 +26,15 @@ import {
   type MeshAddresses,
 } from "./addresses.ts";
 import { watchAnnouncements } from "./announcements.ts";
-import { findNara, listNaras } from "./directory.ts";
+import { directoryFor } from "./directory.ts";
 import { createEgress } from "./egress.ts";
 import { createEgressHint } from "./egress-hint.ts";
 import type { EgressList } from "./egress-list.ts";
 import { createIngress } from "./ingress.ts";
+import type { NameOwners } from "./names.ts";
 import { createNameOwners } from "./names.ts";
 import { openInternetOf } from "./open-internet.ts";
+import type { NaraInVillage } from "./present-naras.ts";
 import { createPresentNaras } from "./present-naras.ts";
 import { createReadPermits, createResidentMesh } from "./resident-mesh.ts";
 import { createRoutes, type Routes } from "./routes.ts";
@@ -43,7 +48,10 @@ export interface RelayParts extends ServerContext {
   readonly blocklist: Blocklist;
   readonly store: Store;
   readonly bus: Bus;
-  readonly plaza: ServerPlaza;
+  readonly villages: Pick<Villages, "first" | "plazaOf">;
+  readonly homes: Homes;
+  guidesOf(village: number): Promise<readonly Guide[]>;
+  keyKnownToResidents(name: string): Promise<string | undefined>;
 }
 
 export interface RelaySettings {
@@ -54,19 +62,20 @@ export interface RelaySettings {
   readonly publicUrl: readonly string[];
   readonly addressing: Addressing;
   readonly allowEgress: EgressList;
-  /** Their names are reserved from the start. The first ones are the guides of all visitors. */
+  /** Those of the first village. Their names are reserved from the start. */
   readonly residents: readonly Guide[];
 }
 
 export interface Relay {
   /** Takes a new WebSocket at `/tunnel`. @param host the `host:port` that the nara has called */
   admit(connection: Connection, host: string): void;
-  /** The resident gets its address soon (`onChange`). */
-  connectResident(resident: NaraKey): MeshTransport;
-  /** Whether this nara has a tunnel to this server now. */
+  readonly names: Pick<NameOwners, "claim">;
+  /** The resident gets its address soon (`onChange`), and has it until it leaves. */
+  connectResident(resident: NaraInVillage): MeshTransport & { leave(): void };
+  /** Whether this nara has a tunnel to this server now, or has opened one to another server of the cluster. */
   hasVisitor(name: string): boolean;
   /** For `/metrics`. */
-  gauges(): Promise<Readonly<Record<string, number>>>;
+  gauges(): Readonly<Record<string, number>>;
   /** Waits a moment for open calls, and then closes all tunnels. */
   stop(): Promise<void>;
 }
@@ -76,19 +85,27 @@ const goingAwayText = "the relay is going away";
 const drainMs = 1000;
 
 export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
-  const { clock, metrics, bus, blocklist, sources, plaza } = parts;
+  const { clock, metrics, bus, blocklist, sources, villages } = parts;
   const { addressing, residents } = settings;
   const residentKeys = new Map(residents.map(({ name, publicKey }) => [name, publicKey]));
-  const announced = watchAnnouncements(parts, plaza, plaza.chaus.cancel);
+  const announced = watchAnnouncements(parts, villages.first, villages.first.chaus.cancel);
   const addresses = createAddresses(parts, settings, (...call) => routes.fromOutside(...call));
-  const present = createPresentNaras({ clock, bus, addresses, onArrival: plaza.chaus.cancel });
+  // No nara from outside is in the other villages, so their naras need no port.
+  const inside = createHostAddresses(insideDomain, meshPort);
+  const addressesIn = (village: number) => (village === firstVillage ? addresses : inside);
+  const present = createPresentNaras({
+    clock,
+    bus,
+    addressesIn,
+    onArrival: (nara, village) => villages.plazaOf(village)?.chaus.cancel(nara),
+  });
   const visitors = () =>
     [...present.byName.values()].filter(({ source }) => source !== sources.residents);
-  const directory = { random: parts.random, here: present.byName, announced };
   const names = createNameOwners({
     ...parts,
     presentKeyOf: (name) => residentKeys.get(name) ?? present.byName.get(name)?.publicKey,
-    announcedKeyOf: (name) => announced.firstNamed(name)?.publicKey,
+    metKeyOf: async (name) =>
+      (await parts.keyKnownToResidents(name)) ?? announced.firstNamed(name)?.publicKey,
   });
   const egress = createEgress({
     ...parts,
@@ -98,21 +115,10 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
     hint: createEgressHint(parts.log, addressing),
     openInternet: openInternetOf(clock, settings),
   });
-  const routes = createRoutes({
-    ...parts,
-    egress,
-    addresses,
-    callOf: (name) => present.byName.get(name)?.call,
-  });
-  const visitParts = {
-    ...parts,
-    names,
-    present,
-    routes,
-    directory,
-    guides: residents,
-    chaus: plaza.chaus,
-  };
+  const routes = createRoutes({ ...parts, egress, present, addressesIn });
+  const directoryOf = (asker: NaraInVillage) =>
+    directoryFor({ ...parts, present, announced, names }, asker);
+  const visitParts = { ...parts, names, present, routes, directoryFor: directoryOf };
   const newPermit = createReadPermits();
   let isStopping = false;
 
@@ -121,7 +127,10 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
       if (blocklist.hasNara(name, publicKey)) dismiss(closeCode.policy, blockedText);
   });
   // A nara may stay for longer than its name is kept.
-  const renewal = setInterval(() => visitors().map(names.renew), limits.store.names.keptMs / 7);
+  const renewal = setInterval(
+    () => present.byName.forEach(names.renew),
+    limits.store.names.keptMs / 7,
+  );
 
   return {
     admit(connection, host) {
@@ -130,30 +139,28 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
       if (isStopping) connection.close(closeCode.goingAway, goingAwayText);
       else void visit(visitParts, connection, host);
     },
+    names,
     connectResident(resident) {
-      const { name } = resident;
       const source = sources.residents;
-      const mesh = createResidentMesh({
-        clock,
-        source,
-        newPermit,
-        route: routes.fromNara(name, source),
-        hints: async (wanted) =>
-          wanted ? findNara(directory, wanted) : listNaras(directory, name),
-      });
-      void present.add({
+      const route = routes.fromNara(resident, source);
+      const directory = directoryOf(resident);
+      const mesh = createResidentMesh({ clock, source, newPermit, route, directory });
+      let leavePresent: Cancel = () => {};
+      const arrived = present.add({
         ...resident,
         source,
         dismiss: (_code, reason) => mesh.setAddress("", reason),
-        welcome(address) {
+        welcome(address, leave) {
+          leavePresent = leave;
           mesh.setAddress(address, "");
           return mesh.call;
         },
       });
-      return mesh.transport;
+      return { ...mesh.transport, leave: () => void arrived.then(() => leavePresent()) };
     },
-    hasVisitor: (name) => present.byName.has(name) && !residentKeys.has(name),
-    gauges: async () => ({
+    hasVisitor: (name) =>
+      (present.byName.has(name) || present.hasComeElsewhere(name)) && !residentKeys.has(name),
+    gauges: () => ({
       tunnels: visitors().length,
       residents: present.byName.size - visitors().length,
       streams: routes.open.calls,
@@ -161,7 +168,6 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
       addresses: addresses.count(),
       announcements: announced.count(),
       plaza_heard: announced.isConnected() ? 1 : 0,
-      names: await names.count(),
       bus_exchanges: routes.open.onBus,
     }),
     async stop() {

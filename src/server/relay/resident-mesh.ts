@@ -3,6 +3,7 @@
  * relay. Decoding a list of events takes many times the memory of its bytes, so all residents share one
  * semaphore for that.
  */
+
 import pLimit from "p-limit";
 import {
   failureOf,
@@ -11,7 +12,7 @@ import {
   toHeaders,
 } from "../../adapters/mesh/tunnel-exchanges.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
-import type { MeshHints, MeshSend, MeshTransport } from "../../nara/base/mesh-transport.ts";
+import type { MeshSend, MeshTransport } from "../../nara/base/mesh-transport.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { withDeadline } from "../../nara/mesh/ask.ts";
@@ -19,6 +20,7 @@ import { createServing } from "../../nara/mesh/serving.ts";
 import { limits } from "../base/limits.ts";
 import type { MemoryHold, Source } from "../entry/source.ts";
 import { answerOf, type Call, readWhole } from "./calls.ts";
+import type { Directory } from "./directory.ts";
 
 export interface ResidentMesh {
   readonly transport: MeshTransport;
@@ -57,7 +59,7 @@ export interface ResidentMeshParts {
   readonly source: Source;
   newPermit(): ReadPermit;
   readonly route: Call;
-  readonly hints: MeshHints;
+  readonly directory: Directory;
 }
 
 export function createResidentMesh(parts: ResidentMeshParts): ResidentMesh {
@@ -125,7 +127,8 @@ export function createResidentMesh(parts: ResidentMeshParts): ResidentMesh {
       keepMemoryUntil(taken) {
         verified = Promise.allSettled([verified, taken]).then(() => {});
       },
-      hints: parts.hints,
+      hints: (name) => (name ? parts.directory.find(name) : parts.directory.list()),
+      findOwners: parts.directory.findOwners,
       serve: serving.serve,
       address: () => place.address,
       trouble: () => place.trouble,

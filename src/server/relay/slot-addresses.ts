@@ -15,7 +15,7 @@ import { overLimit } from "../entry/source.ts";
 import type { MeshAddresses } from "./addresses.ts";
 import type { Slots } from "./slots.ts";
 
-interface Lease {
+interface HeldSlot {
   readonly slot: number;
   /** Undefined while it is closed. */
   server?: Server | undefined;
@@ -29,7 +29,7 @@ export function createSlotAddresses(
   clock: Pick<Clock, "after">,
   createServer: (name: string) => Server,
 ): MeshAddresses {
-  const leases = new Map<string, Lease>();
+  const heldSlots = new Map<string, HeldSlot>();
   const usedSlots = new Set<number>();
   /** The names of the naras that have left, the earliest first. */
   const away = new Set<string>();
@@ -37,26 +37,26 @@ export function createSlotAddresses(
   const names = new Map<string, string>();
   let isStopped = false;
 
-  const authoritiesOf = ({ slot }: Lease): readonly string[] => {
+  const authoritiesOf = ({ slot }: HeldSlot): readonly string[] => {
     const { host, port, announced } = slots.at(slot);
     return [announced.toLowerCase(), `${host}:${port}`];
   };
-  const closeListener = (lease: Lease): void => {
-    for (const authority of authoritiesOf(lease)) names.delete(authority);
-    lease.server?.close();
-    lease.server = undefined;
+  const closeListener = (held: HeldSlot): void => {
+    for (const authority of authoritiesOf(held)) names.delete(authority);
+    held.server?.close();
+    held.server = undefined;
   };
   const forget = (name: string): void => {
-    const lease = leases.get(name);
-    if (lease === undefined) return;
-    lease.end();
-    closeListener(lease);
-    leases.delete(name);
-    usedSlots.delete(lease.slot);
+    const held = heldSlots.get(name);
+    if (held === undefined) return;
+    held.end();
+    closeListener(held);
+    heldSlots.delete(name);
+    usedSlots.delete(held.slot);
     away.delete(name);
   };
   /** The search begins at a slot that follows from the name. So most naras have the same one after a restart. */
-  const newLease = (name: string, failed: ReadonlySet<number>): Lease | undefined => {
+  const holdSlot = (name: string, failed: ReadonlySet<number>): HeldSlot | undefined => {
     const first = Number(hash64(utf8(name)) % BigInt(slots.count));
     for (let step = 0; step < slots.count; step++) {
       const slot = (first + step) % slots.count;
@@ -65,60 +65,60 @@ export function createSlotAddresses(
     const [longestAway] = away;
     if (longestAway === undefined) return undefined;
     forget(longestAway);
-    return newLease(name, failed);
+    return holdSlot(name, failed);
   };
-  const listen = async (name: string, lease: Lease): Promise<boolean> => {
-    if (lease.server !== undefined) return true;
-    lease.server = createServer(name);
-    const options = { ...slots.at(lease.slot), optionToChange: slots.optionToChange };
-    if (!(await listenOn(lease.server, options)).ok || isStopped) return false;
-    for (const authority of authoritiesOf(lease)) names.set(authority, name);
+  const listen = async (name: string, held: HeldSlot): Promise<boolean> => {
+    if (held.server !== undefined) return true;
+    held.server = createServer(name);
+    const options = { ...slots.at(held.slot), optionToChange: slots.optionToChange };
+    if (!(await listenOn(held.server, options)).ok || isStopped) return false;
+    for (const authority of authoritiesOf(held)) names.set(authority, name);
     return true;
   };
 
   return {
     async take(name, source) {
       const leavePlace = source.takePlace("mesh addresses", slots.count);
-      if (leavePlace === undefined) return refuse([closeCode.tryLater, overLimit.places]);
+      if (leavePlace === undefined) return refuse([closeCode.noAddress, overLimit.places]);
       /** Other programs may use some of the slots. */
       const failed = new Set<number>();
       while (!isStopped) {
-        const lease = leases.get(name) ?? newLease(name, failed);
-        if (lease === undefined) break;
-        lease.end();
+        const held = heldSlots.get(name) ?? holdSlot(name, failed);
+        if (held === undefined) break;
+        held.end();
         away.delete(name);
-        leases.set(name, lease);
-        usedSlots.add(lease.slot);
-        if (await listen(name, lease)) {
-          lease.end = leavePlace;
-          return accept(slots.at(lease.slot).announced);
+        heldSlots.set(name, held);
+        usedSlots.add(held.slot);
+        if (await listen(name, held)) {
+          held.end = leavePlace;
+          return accept(slots.at(held.slot).announced);
         }
-        failed.add(lease.slot);
+        failed.add(held.slot);
         forget(name);
       }
       leavePlace();
-      return refuse([closeCode.tryLater, `no address is free: give more ${slots.optionToChange}`]);
+      return refuse([closeCode.noAddress, `no address is free: give more ${slots.optionToChange}`]);
     },
     release(name) {
-      const lease = leases.get(name);
-      if (lease === undefined) return;
-      lease.end();
-      lease.end = clock.after(addressKeptMs, () => closeListener(lease));
+      const held = heldSlots.get(name);
+      if (held === undefined) return;
+      held.end();
+      held.end = clock.after(addressKeptMs, () => closeListener(held));
       away.add(name);
     },
     nameAt: (authority) => names.get(authority),
     onBus: (authority) => authority,
     localAddressOf(name, remote) {
-      const lease = leases.get(name);
-      if (lease === undefined || !slots.hasHostPerSlot) return undefined;
-      const { host } = slots.at(lease.slot);
+      const held = heldSlots.get(name);
+      if (held === undefined || !slots.hasHostPerSlot) return undefined;
+      const { host } = slots.at(held.slot);
       const isLoopback = (address: string): boolean => address.startsWith("127.");
       return isIPv4(remote) && isLoopback(host) === isLoopback(remote) ? host : undefined;
     },
     count: () => new Set(names.values()).size,
     stop() {
       isStopped = true;
-      for (const { server } of leases.values()) server?.close();
+      for (const { server } of heldSlots.values()) server?.close();
     },
   };
 }

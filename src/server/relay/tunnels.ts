@@ -1,8 +1,10 @@
 /** The relay's end of a tunnel: the handshake, and then calls in both directions (docs/reference/tunnel.md). */
+
 import { isCornerCase } from "../../adapters/crypto/encodings.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
+import type { ChallengeAnswer } from "../../tunnel/handshake.ts";
 import {
   type Challenge,
   challengeText,
@@ -29,7 +31,7 @@ export async function proveKey(
   { clock, random, crypto }: ServerContext,
   connection: Connection,
   host: string,
-): Promise<NaraKey | undefined> {
+): Promise<(NaraKey & Pick<ChallengeAnswer, "wish">) | undefined> {
   const refuse = (why: string, code: number = closeCode.policy): undefined =>
     void connection.close(code, why);
   if (!connection.source.mayRequest(limits.cost.proof))
@@ -48,12 +50,12 @@ export async function proveKey(
   if (text === "") return refuse("not an answer");
   const answer = readAnswer(text, challenge, msOf(clock.nowNs()));
   if (!answer.ok) return refuse(answer.refusal);
-  const { name, publicKey, claim } = answer.value;
+  const { name, publicKey, claim, wish } = answer.value;
   if (!isValidPeerName(name)) return refuse("not a name");
   if (isCornerCase(publicKey)) return refuse("a key with which anybody can sign");
   const [isProven] = await crypto.verify([claim]);
   if (isProven !== true) return refuse("a signature that does not hold");
-  return connection.isOpen() ? { name, publicKey: encodeBase64(publicKey) } : undefined;
+  return connection.isOpen() ? { name, publicKey: encodeBase64(publicKey), wish } : undefined;
 }
 
 /**

@@ -1,34 +1,41 @@
 /** The visit of one nara through a tunnel, from its proof to its end (docs/reference/tunnel.md). */
+
 import type { Guide } from "../../nara/base/mesh-transport.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
+import { waitAtMost } from "../../nara/base/wait-at-most.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { queryValue } from "../../nara/mesh/wire/target.ts";
 import { directoryPath, directoryText, relayAuthority } from "../../tunnel/directory.ts";
-import { addressKeptMs } from "../../tunnel/handshake.ts";
+import { addressKeptMs, firstVillage } from "../../tunnel/handshake.ts";
 import { keptChauPath } from "../../tunnel/kept-chau.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { type Blocklist, blockedText } from "../entry/blocklist.ts";
 import { type Connection, closeCode } from "../entry/connection.ts";
-import { maxIntroductionBytes, type NaraKey } from "../plaza/introductions.ts";
+import type { Homes } from "../plaza/homes.ts";
+import { maxIntroductionBytes } from "../plaza/introductions.ts";
 import type { KeptChaus } from "../plaza/kept-chaus.ts";
 import { answerOf, type Call } from "./calls.ts";
-import { type DirectoryParts, findNara, listNaras } from "./directory.ts";
+import type { Directory } from "./directory.ts";
 import { jsonAnswer } from "./egress.ts";
 import type { NameOwners } from "./names.ts";
+import type { NaraInVillage } from "./present-naras.ts";
 import { nameOfAnotherKey, type PresentNaras } from "./present-naras.ts";
 import type { Routes } from "./routes.ts";
 import { openTunnel, proveKey } from "./tunnels.ts";
 
 export interface TunnelVisitParts extends ServerContext {
-  readonly guides: readonly Guide[];
   readonly blocklist: Blocklist;
   readonly names: NameOwners;
+  readonly homes: Homes;
   readonly present: PresentNaras;
   readonly routes: Routes;
-  readonly directory: DirectoryParts;
-  readonly chaus: KeptChaus;
+  guidesOf(village: number): Promise<readonly Guide[]>;
+  directoryFor(asker: NaraInVillage): Directory;
 }
+
+/** The residents of a village that opens should hear the hey_there of its first nara, to welcome it. */
+const maxWaitForResidentsMs = 3000;
 
 /** @param host the `host:port` that the nara has called */
 export async function visit(
@@ -44,15 +51,29 @@ export async function visit(
   const claim = await parts.names.claim(nara);
   if (claim === "another's") return connection.close(...nameOfAnotherKey(name));
   if (claim === "unknown")
-    return connection.close(closeCode.tryLater, "the other relays cannot be asked");
-  if (connection.isOpen()) await stay(parts, connection, nara);
+    return connection.close(closeCode.tryLater, "the owner of this name cannot be looked up");
+  const seat = await parts.homes.seat(name, nara.wish, connection.source);
+  if (!seat.ok) return connection.close(closeCode.tryLater, seat.refusal);
+  const { village, plaza, whenReady, leave } = seat.value;
+  if (!connection.isOpen()) return leave();
+  connection.onClose(leave);
+  const guides = await parts.guidesOf(village);
+  if (village !== firstVillage) await waitAtMost(parts.clock, maxWaitForResidentsMs, whenReady());
+  if (connection.isOpen())
+    await stay(parts, connection, { name, publicKey, village }, { guides, chaus: plaza.chaus });
 }
 
-async function stay(parts: TunnelVisitParts, connection: Connection, nara: NaraKey): Promise<void> {
-  const { guides, directory, log } = parts;
-  const { name } = nara;
+async function stay(
+  parts: TunnelVisitParts,
+  connection: Connection,
+  nara: NaraInVillage,
+  { guides, chaus }: { readonly guides: readonly Guide[]; readonly chaus: KeptChaus },
+): Promise<void> {
+  const { log } = parts;
+  const { name, village } = nara;
   const { source } = connection;
-  const routeToOthers = parts.routes.fromNara(name, source);
+  const routeToOthers = parts.routes.fromNara(nara, source);
+  const directory = parts.directoryFor(nara);
   let keptChau = "";
 
   /** The relay itself keeps a chau, and lists naras (§5). */
@@ -65,9 +86,13 @@ async function stay(parts: TunnelVisitParts, connection: Connection, nara: NaraK
       return accept(answerOf({ head: { status: 204, fields: [] }, body: new Uint8Array() }));
     }
     if (head.method !== "GET" || path !== directoryPath) return refuse("forbidden");
-    const wanted = queryValue(query, "name");
+    const [wanted, owners] = [queryValue(query, "name"), queryValue(query, "owners")];
     if (wanted === "" && !source.mayRequest(limits.cost.lookUp)) return refuse("busy");
-    const found = wanted === "" ? listNaras(directory, name) : findNara(directory, wanted);
+    const found = await (wanted !== ""
+      ? directory.find(wanted)
+      : owners !== ""
+        ? directory.findOwners(owners.split(","))
+        : directory.list());
     return accept(answerOf(jsonAnswer(utf8(directoryText(found)), "application/json")));
   };
 
@@ -80,15 +105,19 @@ async function stay(parts: TunnelVisitParts, connection: Connection, nara: NaraK
       connection.close(code, reason);
     },
     welcome(address, leave) {
-      const call = openTunnel(parts, connection, { address, guides }, route);
+      const call = openTunnel(parts, connection, { address, village, guides }, route);
       if (call === undefined) return undefined;
-      log({ level: "info", service: "mesh", text: `${name} is at ${address}` });
+      log({
+        level: "info",
+        service: "mesh",
+        text: `${name} is at ${address}, in village ${village}`,
+      });
       connection.onClose((reason) => {
         leave();
         parts.names.renew(nara);
         log({ level: "info", service: "mesh", text: `${name}'s tunnel ended. ${reason}` });
         // Its last request may wait for its turn, and may withdraw the chau.
-        source.inTurn(() => void parts.chaus.publishAfter(addressKeptMs, keptChau, nara));
+        source.inTurn(() => void chaus.publishAfter(addressKeptMs, keptChau, nara));
       });
       return call;
     },

@@ -2,10 +2,11 @@
  * The backup of the residents: their events, as lines of a dump, and their summaries of all lives, with the keys.
  * All residents restart together, so no neighbour could give them these back.
  *
- * - There is one backup for all of them. It has each event once, and one summary for each nara.
+ * - There is one backup for each village. It has each event once, and one summary for each nara.
  * - The summaries are never older than the events. So a restored event is not counted again.
  * - Nothing is replaced before it has been restored.
  */
+
 import type { MemoryOwner } from "../../nara/backup/restore.ts";
 import type { Guide } from "../../nara/base/mesh-transport.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
@@ -19,6 +20,7 @@ import {
   mentionsOf,
   type SyncEvent,
 } from "../../nara/events/sync-event.ts";
+import { provenOnlineMs } from "../../nara/life/fold.ts";
 import { afterDowntime } from "../../nara/life/past.ts";
 import type { Nara } from "../../nara/nara.ts";
 import {
@@ -28,16 +30,19 @@ import {
   medianEntries,
   pinAcquaintance,
 } from "../../nara/trust/acquaintances.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
 import { limits } from "../base/limits.ts";
-import type { Store } from "../store/store.ts";
+import type { Store, Table } from "../store/store.ts";
 import { createChunkedList } from "./backup-chunks.ts";
 
 export type SavedResident = MemoryOwner & Pick<Nara, "name" | "runtime">;
 
 export interface BackupParts {
+  /** Then residents that were online just now go on at this server, and have not restarted. */
+  readonly isInCluster?: boolean;
   readonly store: Store;
-  /** Begins all keys of this backup. It tells the backups of different plazas apart. */
-  readonly prefix: string;
+  /** The default is the first one. */
+  readonly village?: number;
   readonly clock: Pick<Clock, "nowNs" | "after" | "yieldToEventLoop">;
   readonly log: Log;
   /** All residents that will be restored. */
@@ -54,6 +59,8 @@ export interface ResidentsBackup {
   restore(resident: SavedResident): Promise<void>;
   /** Writes what has changed, after all earlier calls. Logs a failure. @param residents those that have started */
   write(residents: readonly SavedResident[]): Promise<void>;
+  /** Another server has the backup now. So a write that is under way goes no further. */
+  abandon(): void;
 }
 
 /** A resident waits this long for its events. Visitors should not find an empty plaza. */
@@ -62,10 +69,20 @@ const eventsPerBatch = 2000;
 
 /** Returns at once, and reads the backup in the background. */
 export function openBackup(parts: BackupParts): ResidentsBackup {
-  const { prefix, clock, residents: keys } = parts;
+  const { village = firstVillage, clock, residents: keys } = parts;
   const log = (level: "info" | "warn" | "error", text: string): void =>
     parts.log({ level, service: "backup", text });
-  const table = parts.store.table({ name: "backup", ...limits.store.backup });
+  // Anybody can cause new villages, so they cannot take the room of the first one. That one opens both tables,
+  // because a cluster cannot create a table later while one of its nodes is away.
+  const ofFirst = parts.store.table({ name: "backup", ...limits.store.backup });
+  const ofOthers = parts.store.table({ name: "village-backups", ...limits.store.villageBackups });
+  const [kept, prefix] = village === firstVillage ? [ofFirst, "main"] : [ofOthers, `${village}`];
+  let isAbandoned = false;
+  const table: Table = {
+    ...kept,
+    put: async (key, value) => (isAbandoned ? "failed" : kept.put(key, value)),
+    delete: async (key) => !isAbandoned && kept.delete(key),
+  };
   const summaryList = createChunkedList<Acquaintance>({
     ...{ table, clock, prefix: `${prefix}/summaries` },
     timeOf: ({ life }) => life.lastSeenMs,
@@ -85,6 +102,10 @@ export function openBackup(parts: BackupParts): ResidentsBackup {
   /** The names of residents that had another soul before. These do not inherit its life and events. */
   const reborn = new Set<string>();
 
+  const hasStopped = ({ name, life }: Acquaintance, nowMs: number): boolean =>
+    isResident(name) &&
+    !(parts.isInCluster && life.online === "ONLINE" && nowMs - life.lastSeenMs <= provenOnlineMs);
+
   const readSummaries = async (): Promise<readonly Acquaintance[]> => {
     const { items, damaged } = await summaryList.read();
     if (damaged > 0) log("warn", `damaged summaries are ignored (${damaged})`);
@@ -94,7 +115,7 @@ export function openBackup(parts: BackupParts): ResidentsBackup {
     const nowMs = msOf(clock.nowNs());
     return entries
       .filter(({ name }) => !reborn.has(name))
-      .map((one) => ({ ...one, life: afterDowntime(one.life, isResident(one.name), nowMs) }));
+      .map((one) => ({ ...one, life: afterDowntime(one.life, hasStopped(one, nowMs), nowMs) }));
   };
 
   const readEvents = async (): Promise<readonly SyncEvent[]> => {
@@ -167,6 +188,9 @@ export function openBackup(parts: BackupParts): ResidentsBackup {
     write(residents) {
       writing = writing.then(() => write([...residents]));
       return writing;
+    },
+    abandon() {
+      isAbandoned = true;
     },
   };
 }

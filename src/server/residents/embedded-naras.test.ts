@@ -5,15 +5,24 @@ import { chosenQuip } from "../../nara/events/quips.ts";
 import { openManners } from "../../nara/identity/manners.ts";
 import { zeroStatus } from "../../nara/neighbours/status.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createMemoryBus } from "../cluster/memory-bus.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
+import type { Store } from "../store/store.ts";
 import { type AskedResident, openEmbeddedNaras } from "./embedded-naras.ts";
 
 const newStore = () => createMemoryStore(createVirtualClock());
 
+const partsWith = (store: Store) => ({
+  store,
+  bus: createMemoryBus(),
+  homes: { homeOf: async (name: string) => (name === "dora" ? 2 : undefined) },
+});
+
 async function knownTo(residents: readonly AskedResident[], store = newStore()) {
-  const known = await openEmbeddedNaras(store);
-  for (const resident of residents) known.add(resident);
-  return known;
+  const known = await openEmbeddedNaras(partsWith(store));
+  const { add, write } = known.answerFor(1);
+  for (const resident of residents) add(resident);
+  return { ...known, write };
 }
 
 test("residents know how a nara looks, whether it is online, and what it did last", async () => {
@@ -22,17 +31,17 @@ test("residents know how a nara looks, whether it is online, and what it did las
   const carol = network.join("carol", { manners: { ...openManners, nickname: "<b>Caro</b>" } });
   await network.clock.advance(600_000);
   const { id, publicKey, aura, personality } = carol.view().me;
-  expect(known.find("carol")).toMatchObject({
+  expect(await known.find("carol")).toMatchObject({
     ...{ name: "carol", id, publicKey, aura, personality },
     ...{ isOnline: true, lastAction: { action: "hey-there" } },
   });
 
-  expect(JSON.stringify(known.find("carol"))).not.toContain("Caro");
+  expect(JSON.stringify(await known.find("carol"))).not.toContain("Caro");
 
   const atMs = msOf(network.clock.nowNs());
   await carol.tease("bob");
   await network.clock.advance(10_000);
-  expect(known.find("carol")?.lastAction).toEqual({
+  expect((await known.find("carol"))?.lastAction).toEqual({
     action: "tease",
     reason: "random",
     target: "",
@@ -45,14 +54,17 @@ test("residents know how a nara looks, whether it is online, and what it did las
   await network.clock.advance(60_000);
   await carol.tease("calm-otter-123");
   await network.clock.advance(10_000);
-  expect(known.find("carol")?.lastAction).toMatchObject({ target: "calm-otter-123" });
+  expect((await known.find("carol"))?.lastAction).toMatchObject({ target: "calm-otter-123" });
 
   await carol.wave("bob");
   await network.clock.advance(10_000);
-  expect(known.find("carol")?.lastAction?.action).toBe("wave");
+  expect((await known.find("carol"))?.lastAction?.action).toBe("wave");
 
   await Promise.all([carol.stop(), network.clock.advance(10_000)]);
-  expect(known.find("carol")).toMatchObject({ isOnline: false, lastAction: { action: "chau" } });
+  expect(await known.find("carol")).toMatchObject({
+    isOnline: false,
+    lastAction: { action: "chau" },
+  });
 });
 
 test("an embedded nara stays asleep when the residents have forgotten it", async () => {
@@ -62,9 +74,9 @@ test("an embedded nara stays asleep when the residents have forgotten it", async
   const carol = network.join("carol");
   await network.clock.advance(60_000);
   const { aura } = carol.view().me;
-  expect(known.find("carol")).toMatchObject({ aura, isOnline: true });
+  expect(await known.find("carol")).toMatchObject({ aura, isOnline: true });
   vi.spyOn(alice, "neighbour").mockReturnValue(undefined);
-  expect(known.find("carol")).toMatchObject({ aura, isOnline: false });
+  expect(await known.find("carol")).toMatchObject({ aura, isOnline: false });
 });
 
 test("an embedded nara is asleep after a restart", async () => {
@@ -73,24 +85,24 @@ test("an embedded nara is asleep after a restart", async () => {
   const known = await knownTo([network.join("alice")], store);
   network.join("carol");
   await network.clock.advance(60_000);
-  const carol = known.find("carol");
+  const carol = await known.find("carol");
   expect(carol?.isOnline).toBe(true);
-  known.write();
+  await known.write();
   await network.clock.advance(1);
   const asleep = { ...carol, buzz: 0, isOnline: false, lastAction: null };
-  expect((await knownTo([], store)).find("carol")).toEqual(asleep);
+  expect(await (await knownTo([], store)).find("carol")).toEqual(asleep);
 });
 
 test("the looks from the file of an earlier version move into the store, without its damaged lines", async () => {
   const store = newStore();
   const network = createNetwork();
   const known = await knownTo([network.join("alice")]);
-  const line = JSON.stringify(known.find("alice"));
-  (await openEmbeddedNaras(store, [line, '{"name":"bob"}', '{"name":'])).write();
+  const line = JSON.stringify(await known.find("alice"));
+  await openEmbeddedNaras(partsWith(store), [line, '{"name":"bob"}', '{"name":']);
   await network.clock.advance(1);
   const restarted = await knownTo([], store);
-  expect(restarted.find("alice")).toMatchObject({ name: "alice", isOnline: false });
-  expect(restarted.find("bob")).toBeUndefined();
+  expect(await restarted.find("alice")).toMatchObject({ name: "alice", isOnline: false });
+  expect(await restarted.find("bob")).toBeUndefined();
 });
 
 test("a nara keeps its looks if its first reader comes after a restart", async () => {
@@ -101,9 +113,9 @@ test("a nara keeps its looks if its first reader comes after a restart", async (
   await network.clock.advance(60_000);
   const { id, aura, personality } = carol.view().me;
   await Promise.all([carol.stop(), network.clock.advance(3 * 3_600_000)]);
-  known.write();
+  await known.write();
   await network.clock.advance(1);
-  expect((await knownTo([], store)).find("carol")).toMatchObject({
+  expect(await (await knownTo([], store)).find("carol")).toMatchObject({
     id,
     aura,
     personality,
@@ -117,27 +129,27 @@ test("a nara keeps its looks while the residents have only its hey_there", async
   const known = await knownTo([alice]);
   const carol = network.join("carol");
   await network.clock.advance(60_000);
-  known.find("carol");
+  await known.find("carol");
   const met = alice.neighbour("carol") ?? expect.fail("alice has not met carol");
   const status = { ...zeroStatus, publicKey: met.status.publicKey };
   vi.spyOn(alice, "neighbour").mockReturnValue({ ...met, status });
-  expect(known.find("carol")).toMatchObject({ aura: carol.view().me.aura, isOnline: true });
+  expect(await known.find("carol")).toMatchObject({ aura: carol.view().me.aura, isOnline: true });
   vi.spyOn(alice, "neighbour").mockReturnValue({
     ...met,
     status: { ...status, publicKey: "other" },
   });
-  expect(known.find("carol")?.aura).toEqual(zeroStatus.aura);
+  expect((await known.find("carol"))?.aura).toEqual(zeroStatus.aura);
 });
 
 test("a single resident is known, but no nara that nobody has met", async () => {
   const network = createNetwork();
   const known = await knownTo([network.join("alice")]);
   await network.clock.advance(1000);
-  expect(known.find("alice")).toMatchObject({ name: "alice", isOnline: true });
+  expect(await known.find("alice")).toMatchObject({ name: "alice", isOnline: true });
   for (const name of ["bob", "", "ali", "__proto__"]) {
-    expect(known.find(name)).toBeUndefined();
+    expect(await known.find(name)).toBeUndefined();
   }
-  expect((await knownTo([])).find("alice")).toBeUndefined();
+  expect(await (await knownTo([])).find("alice")).toBeUndefined();
 });
 
 test("no event is read to find a nara, because quiet naras would cost a search of all events", async () => {
@@ -150,5 +162,14 @@ test("no event is read to find a nara, because quiet naras would cost a search o
   for (const read of ["newest", "about", "events", "ofKind"] as const) {
     vi.spyOn(alice.runtime.ledger, read).mockImplementation(() => expect.fail(read));
   }
-  expect(known.find("bob")?.lastAction?.action).toBe("hey-there");
+  expect((await known.find("bob"))?.lastAction?.action).toBe("hey-there");
+});
+
+test("a nara of another village gets neither the state nor the looks of one that uses its name here", async () => {
+  const network = createNetwork();
+  const known = await knownTo([network.join("alice")]);
+  network.join("dora");
+  await network.clock.advance(60_000);
+  await known.write();
+  expect(await known.find("dora")).toBeUndefined();
 });

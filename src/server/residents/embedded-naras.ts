@@ -1,4 +1,5 @@
 /** What the residents know about a nara, for embeds and pictures on other websites. */
+
 import { LRUCache } from "lru-cache";
 import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
@@ -6,129 +7,153 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { chosenQuip, hasQuips } from "../../nara/events/quips.ts";
 import { socialAction } from "../../nara/events/social.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
-import { isGeneratedName } from "../../nara/identity/names.ts";
+import { isGeneratedName, isValidPeerName } from "../../nara/identity/names.ts";
 import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
 import type { EmbeddedNara, LastAction } from "../../nara/view/view.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
 import { limits } from "../base/limits.ts";
-import type { Store } from "../store/store.ts";
+import type { Bus } from "../cluster/bus.ts";
+import type { Homes } from "../plaza/homes.ts";
+import type { Store, Table } from "../store/store.ts";
 
 /** The part of a resident that is asked. */
 export type AskedResident = Pick<Nara, "name" | "neighbour" | "neighbours" | "runtime" | "me">;
 
 export interface EmbeddedNaras {
+  /**
+   * Asks the residents of the nara's village, at whichever server they run. If they rest or have forgotten it, it is
+   * asleep and looks as it did when it was last written. Undefined if none has met it.
+   *
+   * @param name any text
+   */
+  lookUp(name: string): Promise<EmbeddedNara | undefined>;
+  /** The same for a website, which may show the nara for years. So its looks are kept for longer. */
+  find(name: string): Promise<EmbeddedNara | undefined>;
+  /** Answers for a village whose residents run here. */
+  answerFor(village: number): VillageLooks;
+}
+
+export interface VillageLooks {
   /** Asks this resident from now on. */
   add(resident: AskedResident): void;
-  /**
-   * Asks the resident that has seen the nara last. If all have forgotten it, it is asleep and looks as it
-   * did when it was last found or written. Undefined if none has met it.
-   *
-   * @param name any text.
-   */
-  find(name: string): EmbeddedNara | undefined;
-  /** Remembers the looks of all neighbours, and stores those that have changed. */
-  write(): void;
+  /** Stores the looks of all neighbours that have changed. */
+  write(): Promise<void>;
+  stop(): void;
 }
 
-/**
- * Residents forget a young nara after a day of absence, but a website may show it for years. So its looks
- * are kept in the store.
- *
- * @param earlierLines looks as JSON, from the file in which earlier versions kept them
- */
+export interface EmbeddedNarasParts {
+  readonly store: Store;
+  readonly bus: Bus;
+  readonly homes: Pick<Homes, "homeOf">;
+}
+
+/** A request is a name. The answer is an `EmbeddedNara` as JSON, or null. */
+const subjectOf = (village: number): string => `looks in ${village}`;
+const answerMs = 2000;
+
+/** @param earlierLines looks as JSON, from the file in which earlier versions kept them */
 export async function openEmbeddedNaras(
-  store: Store,
+  { store, bus, homes }: EmbeddedNarasParts,
   earlierLines: readonly string[] = [],
 ): Promise<EmbeddedNaras> {
-  /** Each with the last actions of all naras that it remembers. */
-  const residents = new Map<AskedResident, LastActions>();
-  const lastFound = await openKeptLooks(store, "embedded-looks", earlierLines);
-  /** Naras that no website has asked for yet. They have their own room, so they never displace the others. */
-  const lastMet = await openKeptLooks(store, "met-looks", []);
+  const met = openKeptLooks(store.table({ name: "met-looks", ...limits.store.metLooks }));
+  const embedded = openKeptLooks(
+    store.table({ name: "embedded-looks", ...limits.store.embeddedLooks }),
+  );
+  for (const nara of earlierLines.flatMap((line) => asleep(line) ?? []))
+    if ((await embedded.get(nara.name)) === undefined) await embedded.keep(nara);
 
-  const askResidents = (name: string): EmbeddedNara | undefined => {
-    const [latest, ...others] = [...residents]
-      .flatMap(([resident, lastActions]) => {
-        const neighbour = resident.neighbour(name);
-        return neighbour?.life.online ? [{ neighbour, lastActions }] : [];
-      })
-      .sort((one, other) => lastSeenS(other.neighbour) - lastSeenS(one.neighbour))
-      .map(({ neighbour, lastActions }) => describeNeighbour(neighbour, lastActions));
-    if (latest !== undefined) return others.reduce(withEarlierLooks, latest);
-    // Nobody else has met a resident that lives alone.
-    for (const [resident, lastActions] of residents) {
-      if (resident.name === name) return describeResident(resident, lastActions);
-    }
-    return undefined;
+  const villageOf = async (name: string) => (await homes.homeOf(name)) ?? firstVillage;
+  const withKeptLooks = async (name: string, known: EmbeddedNara | undefined) => {
+    if (known?.aura.primary && known.id) return known;
+    const earlier = (await met.get(name)) ?? (await embedded.get(name));
+    return known && earlier ? withEarlierLooks(known, earlier) : (known ?? earlier);
   };
 
-  const lookUp = (name: string): EmbeddedNara | undefined => {
-    const [known, earlier] = [askResidents(name), lastFound.get(name) ?? lastMet.get(name)];
-    if (earlier === undefined) return known;
-    return known === undefined ? { ...earlier, isOnline: false } : withEarlierLooks(known, earlier);
+  const lookUp: EmbeddedNaras["lookUp"] = async (name) => {
+    if (!isValidPeerName(name)) return undefined;
+    const village = await villageOf(name);
+    const answer = await bus.request(subjectOf(village), utf8(name), answerMs);
+    // Only servers can answer, and they are trusted.
+    const known: EmbeddedNara | null = answer.ok ? JSON.parse(fromUtf8(answer.value)) : null;
+    const nara = await withKeptLooks(name, known ?? undefined);
+    return nara && village !== firstVillage ? { ...nara, village } : nara;
+  };
+
+  const answerFor: EmbeddedNaras["answerFor"] = (village) => {
+    const residents = new Map<AskedResident, LastActions>();
+    const subscription = bus.subscribe(subjectOf(village), async (name) =>
+      utf8(JSON.stringify(askResidents(residents, fromUtf8(name)) ?? null)),
+    );
+    return {
+      add: (resident) => void residents.set(resident, followLastActions(resident.runtime.ledger)),
+      async write() {
+        const neighbours = [...residents.keys()].flatMap((resident) => resident.neighbours());
+        for (const name of new Set(neighbours.map(({ name }) => name))) {
+          const nara = askResidents(residents, name);
+          if (!nara?.aura.primary || met.has(nara)) continue;
+          // In any other village, it is an impostor.
+          if ((await villageOf(name)) === village) void met.keep(nara);
+        }
+      },
+      stop: subscription.cancel,
+    };
   };
 
   return {
-    add: (resident) => void residents.set(resident, followLastActions(resident.runtime.ledger)),
-    find(name) {
-      const nara = lookUp(name);
-      if (nara !== undefined) lastFound.keep(nara);
+    lookUp,
+    answerFor,
+    async find(name) {
+      const nara = await lookUp(name);
+      if (nara?.aura.primary && !embedded.has(nara)) void embedded.keep(nara);
       return nara;
-    },
-    write() {
-      const neighbours = [...residents.keys()].flatMap((resident) => resident.neighbours());
-      for (const name of new Set(neighbours.map(({ name }) => name))) {
-        const nara = lookUp(name);
-        if (!nara?.aura.primary) continue;
-        (lastFound.get(name) === undefined ? lastMet : lastFound).keep(nara);
-      }
-      lastFound.write();
-      lastMet.write();
     },
   };
 }
 
-/** The latest naras, in memory and in a table of the store. */
-async function openKeptLooks(store: Store, tableName: string, earlierLines: readonly string[]) {
-  const table = store.table({ name: tableName, ...limits.store.looks });
-  /** What was stored by this process, without the buzz, which changes all the time. */
-  const written = new Map<string, string>();
-  const changed = new Set<string>();
-  const naras = new LRUCache<string, EmbeddedNara>({
-    max: limits.store.looks.maxEntries,
-    noDisposeOnSet: true,
-    dispose(_nara, name) {
-      written.delete(name);
-      changed.delete(name);
-      void table.delete(name);
-    },
-  });
-  const keep = (nara: EmbeddedNara): void => {
-    naras.set(nara.name, nara);
-    changed.add(nara.name);
-  };
-  const asleep = (line: string): readonly EmbeddedNara[] => {
-    const looks = v.safeParse(storedLooks, line);
-    return looks.success ? [{ ...looks.output, isOnline: false, lastAction: null }] : [];
-  };
-  for (const name of await table.list("")) {
-    const stored = await table.get(name);
-    for (const nara of asleep(stored ? fromUtf8(stored) : "")) naras.set(name, nara);
+/** The resident that has seen the nara last answers. */
+function askResidents(
+  residents: ReadonlyMap<AskedResident, LastActions>,
+  name: string,
+): EmbeddedNara | undefined {
+  const [latest, ...others] = [...residents]
+    .flatMap(([resident, lastActions]) => {
+      const neighbour = resident.neighbour(name);
+      return neighbour?.life.online ? [{ neighbour, lastActions }] : [];
+    })
+    .sort((one, other) => lastSeenS(other.neighbour) - lastSeenS(one.neighbour))
+    .map(({ neighbour, lastActions }) => describeNeighbour(neighbour, lastActions));
+  if (latest !== undefined) return others.reduce(withEarlierLooks, latest);
+  // Nobody else has met a resident that lives alone.
+  for (const [resident, lastActions] of residents) {
+    if (resident.name === name) return describeResident(resident, lastActions);
   }
-  for (const nara of earlierLines.flatMap(asleep)) if (!naras.has(nara.name)) keep(nara);
+  return undefined;
+}
+
+function openKeptLooks(table: Table) {
+  /** What this process has stored today. Unchanged looks are stored again after that, so that they do not expire. */
+  const written = new LRUCache<string, string>({ max: limits.server.remembered, ttl: 86_400_000 });
+  /** Without the buzz, which changes all the time. */
+  const textOf = (nara: EmbeddedNara): string => JSON.stringify({ ...looksOf(nara), buzz: 0 });
   return {
-    keep,
-    get: (name: string) => naras.peek(name),
-    write(): void {
-      for (const nara of [...changed].flatMap((name) => naras.peek(name) ?? [])) {
-        const text = JSON.stringify({ ...looksOf(nara), buzz: 0 });
-        if (written.get(nara.name) !== text) void table.put(nara.name, utf8(text));
-        written.set(nara.name, text);
-      }
-      changed.clear();
+    has: (nara: EmbeddedNara): boolean => written.get(nara.name) === textOf(nara),
+    keep(nara: EmbeddedNara): Promise<unknown> {
+      written.set(nara.name, textOf(nara));
+      return table.put(nara.name, utf8(textOf(nara)));
+    },
+    async get(name: string): Promise<EmbeddedNara | undefined> {
+      const stored = await table.get(name);
+      return stored && asleep(fromUtf8(stored));
     },
   };
+}
+
+function asleep(stored: string): EmbeddedNara | undefined {
+  const looks = v.safeParse(storedLooks, stored);
+  return looks.success ? { ...looks.output, isOnline: false, lastAction: null } : undefined;
 }
 
 /** Residents that have restarted may know only the hey_there of a nara, which contains no looks. The shape follows from the id. */

@@ -3,7 +3,7 @@ import { memoryProfile } from "../../nara/identity/memory-mode.ts";
 import { createHeapGuard, heapLimitBytes, pauseAfterChangeMs } from "./heap-guard.ts";
 
 function guardResident(count: number) {
-  const state = { count, limits: [] as number[], warnings: 0, nowMs: 0 };
+  const state = { count, limits: [] as number[], villages: [] as number[], warnings: 0, nowMs: 0 };
   const resident = {
     runtime: { ledger: { count: () => state.count } },
     setMemory({ maxEvents }: { readonly maxEvents: number }) {
@@ -16,6 +16,14 @@ function guardResident(count: number) {
     log: () => void state.warnings++,
     memory: memoryProfile("short"),
     residents: () => [resident],
+    villages: {
+      gauges: () => ({
+        villages_open: 0,
+        plaza_clients: 0,
+        villages_hosted: state.villages.at(-1) ?? 40,
+      }),
+      hostAtMost: (count) => void state.villages.push(count),
+    },
   });
   const collectLater = (...usedShares: readonly number[]): void => {
     for (const usedShare of usedShares) {
@@ -28,9 +36,16 @@ function guardResident(count: number) {
 
 test("residents forget half of their events each time that the heap is nearly full, but keep a thousand", () => {
   const { state, collectLater } = guardResident(6000);
-  collectLater(0.1, 0.6, 0.8, 0.8, 0.8, 0.8);
+  collectLater(0.1, 0.6, 0.8, 0.8, 0.8);
   expect(state.limits).toEqual([3000, 1500, 1000]);
+  expect(state.villages).toEqual([]);
   expect(state.warnings).toBe(3);
+});
+
+test("if the smallest ledgers are too much, fewer villages have residents, until there is room again", () => {
+  const { state, collectLater } = guardResident(1500);
+  collectLater(0.8, 0.8, 0.8, 0.6, 0.2);
+  expect(state.villages).toEqual([30, 22, 28]);
 });
 
 test("the guard waits for the effect of a change", () => {

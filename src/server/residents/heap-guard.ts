@@ -1,13 +1,17 @@
 /**
  * Lets the residents remember fewer events while the heap is nearly full. Each store of a nara has a
  * limit, but a small heap cannot hold all of them for all residents.
- * A ledger is the largest store, and first forgets the events of untrusted naras.
+ * A ledger is the largest store, and first forgets the events of untrusted naras. If the smallest ledgers
+ * are too much, the latest villages lose their residents.
  */
+
 import { constants, PerformanceObserver } from "node:perf_hooks";
 import { getHeapSpaceStatistics, getHeapStatistics } from "node:v8";
 import type { Cancel, Clock, Log } from "../../nara/base/ports.ts";
 import { minMemoryEvents } from "../../nara/identity/memory-bounds.ts";
 import type { MemoryProfile } from "../../nara/identity/memory-mode.ts";
+import { limits } from "../base/limits.ts";
+import type { Villages } from "../plaza/villages.ts";
 
 export interface GuardedResident {
   readonly runtime: { readonly ledger: { count(): number } };
@@ -20,6 +24,7 @@ export interface HeapGuardParts {
   /** What the operator has chosen. */
   readonly memory: MemoryProfile;
   residents(): readonly GuardedResident[];
+  readonly villages: Pick<Villages, "gauges" | "hostAtMost">;
 }
 
 /** The rest of the heap is needed for lists that are being read, and by the garbage collector. */
@@ -31,8 +36,11 @@ export const pauseAfterChangeMs = 10_000;
 
 /** @returns a function to call after each full garbage collection, with the share of the heap that is in use */
 export function createHeapGuard(parts: HeapGuardParts): (usedShare: number) => void {
-  const { clock, log, memory } = parts;
+  const { clock, log, memory, villages } = parts;
   let maxEvents = memory.maxEvents;
+  let maxVillages = limits.village.hosted;
+  /** The limit that each resident has got. Residents of new villages have none yet. */
+  const limited = new WeakMap<object, number>();
   let changedAtMs = Number.NEGATIVE_INFINITY;
 
   const wantedEvents = (usedShare: number): number => {
@@ -42,11 +50,28 @@ export function createHeapGuard(parts: HeapGuardParts): (usedShare: number) => v
     return Math.min(maxEvents, Math.max(minMemoryEvents, Math.floor(Math.max(0, ...counts) / 2)));
   };
 
+  const wantedVillages = (usedShare: number): number => {
+    if (usedShare < enoughRoomShare)
+      return Math.min(limits.village.hosted, Math.ceil(1.25 * maxVillages));
+    if (usedShare < nearlyFullShare || maxEvents > minMemoryEvents) return maxVillages;
+    return Math.min(maxVillages, Math.max(1, Math.floor(0.75 * villages.gauges().villages_hosted)));
+  };
+
+  const limitVillages = (wanted: number): void => {
+    if (wanted === maxVillages) return;
+    const text = `The heap is nearly full, so only ${wanted} villages have residents. Add memory or a server.`;
+    if (wanted < maxVillages) log({ level: "warn", service: "residents", text });
+    maxVillages = wanted;
+    changedAtMs = clock.monotonicMs();
+    villages.hostAtMost(wanted);
+  };
+
   return (usedShare) => {
     const isTooSoon = clock.monotonicMs() - changedAtMs < pauseAfterChangeMs;
     if (isTooSoon || parts.residents().length === 0) return;
+    limitVillages(wantedVillages(usedShare));
     const wanted = wantedEvents(usedShare);
-    if (wanted === maxEvents) return;
+    if (wanted !== maxEvents) changedAtMs = clock.monotonicMs();
     if (wanted < maxEvents) {
       const text =
         `The heap is nearly full. Each resident now remembers at most ${wanted} events, until there is room again. ` +
@@ -54,8 +79,11 @@ export function createHeapGuard(parts: HeapGuardParts): (usedShare: number) => v
       log({ level: "warn", service: "residents", text });
     }
     maxEvents = wanted;
-    changedAtMs = clock.monotonicMs();
-    for (const resident of parts.residents()) resident.setMemory({ ...memory, maxEvents });
+    for (const { runtime, setMemory } of parts.residents()) {
+      if ((limited.get(runtime) ?? memory.maxEvents) !== maxEvents)
+        setMemory({ ...memory, maxEvents });
+      limited.set(runtime, maxEvents);
+    }
   };
 }
 

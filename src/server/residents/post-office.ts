@@ -1,12 +1,15 @@
 /**
  * The post office is a service of the residents. It keeps sealed mail in the store until its receiver fetches it
- * (docs/explanation/friends.md). All residents share the tables, so a nara may ask any of them.
+ * (docs/explanation/friends.md). The residents of all villages share the tables, so a nara may ask any of them.
  *
  * - A mailbox belongs to a key. Only messages that this key has signed change it or fetch from it.
  * - Only the senders that it lists, and the holders of its tickets, can leave mail.
  */
+
 import pLimit from "p-limit";
 import { msOf } from "../../nara/base/nanoseconds.ts";
+import { accept } from "../../nara/base/outcome.ts";
+import type { Cancel } from "../../nara/base/ports.ts";
 import {
   decodeGo,
   encodeGo,
@@ -22,6 +25,8 @@ import { maxSealedBytes } from "../../nara/services/friends/limits.ts";
 import {
   bell,
   collect,
+  type FarNara,
+  find,
   type LeavingResult,
   type LeftMail,
   leave,
@@ -29,22 +34,24 @@ import {
   mailboxType,
   mailsPerCall,
   type Notice,
+  namesPerCall,
   notices,
   type WaitingMail,
   waitingMailType,
 } from "../../nara/services/friends/messages.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
 import { limits } from "../base/limits.ts";
 import type { Store, Table } from "../store/store.ts";
-
-/** A nara whose key is verified. */
-export interface Correspondent {
-  /** Base64. */
-  readonly key: string;
-  readonly name: string;
-}
+import type { Bells, Correspondent, Ring } from "./bells.ts";
+import { bellTimeoutMs } from "./bells.ts";
+import type { EmbeddedNaras } from "./embedded-naras.ts";
 
 export interface PostOfficeParts {
   readonly store: Store;
+  /** Without it, a bell rings only in the village in which the mail was left. */
+  readonly bells?: Bells | undefined;
+  /** Without it, no nara is known to live in another village. */
+  readonly lookUp?: EmbeddedNaras["lookUp"];
   /** Without it, nobody is notified. */
   readonly notifier?: PostNotifier | undefined;
   /** The number of pats since the last call for this nara. */
@@ -72,13 +79,15 @@ export interface PostNotifier {
 /** `month` changes, so a mailbox in use is written again before it expires. */
 const keptMailboxType = struct({ name: text, month: safeInt, mailbox: mailboxType });
 const monthMs = 30 * 86_400_000;
+/** A bell is lost while its nara connects or a server fails, so it rings again for a minute if the mail still waits. */
+const bellPausesMs = [10_000, 10_000, 15_000, 20_000];
 const isToken = /^[0-9a-f]{32}$/;
 /** JSON makes other characters longer, so that a few mails would not fit into an answer. */
 const isBase64 = /^[A-Za-z0-9+/]+={0,2}$/;
-const bellTimeoutMs = 5000;
 
 /** @returns creates the service for one resident */
-export function openPostOffice({ store, notifier, takePats }: PostOfficeParts): () => Service {
+export function openPostOffice(parts: PostOfficeParts): (village?: number) => Service {
+  const { store, bells, lookUp, notifier, takePats } = parts;
   const mailboxes = store.table({ name: "mailboxes", ...limits.store.mailboxes });
   /** The key of a mail is `RECEIVER SENDER ID`. The last two are its slot. */
   const mails = store.table({ name: "mail", ...limits.store.mail });
@@ -126,8 +135,8 @@ export function openPostOffice({ store, notifier, takePats }: PostOfficeParts): 
   /** Mail is counted before it is stored, so one is stored at a time. */
   const inTurn = pLimit(1);
 
-  return () =>
-    service("post-office", [collect, leave, bell], (nara) => {
+  return (village = firstVillage) =>
+    service("post-office", [collect, leave, find, bell], (nara) => {
       const nowMs = (): number => msOf(nara.clock.nowNs());
       /** The runtime has verified each message with the key of its name. */
       const senderOf = (name: string): Correspondent => ({
@@ -135,15 +144,27 @@ export function openPostOffice({ store, notifier, takePats }: PostOfficeParts): 
         key: nara.keyring.keyOf(name) ?? "",
       });
 
-      const isInFront = async ({ key, name }: Correspondent): Promise<boolean> => {
-        const isHere =
-          nara.keyring.keyOf(name) === key && nara.lives.lifeOf(name).online === "ONLINE";
-        const to = isHere ? nara.contact(name) : undefined;
+      const isHere = ({ key, name }: Correspondent): boolean =>
+        nara.keyring.keyOf(name) === key && nara.lives.lifeOf(name).online === "ONLINE";
+      /**
+       * Answers and bells need the nara's address. After a restart, its tunnel is back long before its hey_there.
+       *
+       * @returns whether the relay knows it
+       */
+      const locate = async ({ key, name }: Correspondent): Promise<boolean> => {
+        const found = (await nara.mesh.hints(name)).find(({ publicKey }) => publicKey === key);
+        if (found !== undefined) nara.mesh.peers.addHint(name, found.meshIp);
+        return found !== undefined;
+      };
+      const ring: Ring = async (receiver) => {
+        const to =
+          (await locate(receiver)) || isHere(receiver) ? nara.contact(receiver.name) : undefined;
         const answer = to && (await nara.call(bell, {}, { to, timeoutMs: bellTimeoutMs }));
         return answer?.ok === true && answer.value.payload.in_front;
       };
+      const isInFront: Ring = (to) => (isHere(to) || !bells ? ring(to) : bells.ring(to));
 
-      const announce = async (key: string, from: Correspondent, notice: Notice | undefined) => {
+      const announce = async (key: string, from: Correspondent, notice?: Notice) => {
         const kept = await read(mailboxes, key, keptMailboxType);
         if (kept === undefined) return;
         const [to, { push, muted, senders }] = [{ key, name: kept.name }, kept.mailbox];
@@ -163,8 +184,30 @@ export function openPostOffice({ store, notifier, takePats }: PostOfficeParts): 
         if (latest?.push === push) await keepMailbox(to, { ...latest, push: "" }, nowMs());
       };
 
+      /** By the key of the receiver. */
+      const reminders = new Map<string, Cancel>();
+      const ringAgain = (
+        key: string,
+        from: Correspondent,
+        [pauseMs, ...later]: readonly number[],
+      ): void => {
+        reminders.get(key)?.();
+        reminders.delete(key);
+        if (pauseMs === undefined) return;
+        const remind = async (): Promise<void> => {
+          ringAgain(key, from, later);
+          if ((await mails.list(`${key} `)).length > 0) await announce(key, from);
+        };
+        reminders.set(
+          key,
+          nara.after(pauseMs, () => void remind()),
+        );
+      };
+
       nara.answer(collect, async ({ from: name, payload: { mailbox, done } }) => {
         const owner = senderOf(name);
+        // Each round of a nara begins here.
+        await locate(owner);
         for (const slot of done ?? []) await mails.delete(`${owner.key} ${slot}`);
         if (mailbox !== undefined && utf8(encodeGo(mailboxType, mailbox)).length <= maxSealedBytes)
           await keepMailbox(owner, mailbox, nowMs());
@@ -186,6 +229,7 @@ export function openPostOffice({ store, notifier, takePats }: PostOfficeParts): 
             ? await inTurn(keep, from, mail, kept.mailbox, nowMs())
             : "no-mailbox";
           results.push(result === "new" ? "kept" : result);
+          if (result === "new" || result === "kept") ringAgain(mail.to, from, bellPausesMs);
           if (result === "new")
             receivers.set(
               mail.to,
@@ -196,7 +240,28 @@ export function openPostOffice({ store, notifier, takePats }: PostOfficeParts): 
         return { results };
       });
 
-      return {};
+      const findFar = async (name: string): Promise<readonly FarNara[]> => {
+        const found = await lookUp?.(name);
+        if (found === undefined || (found.village ?? firstVillage) === village) return [];
+        // A nara chooses its own looks, and long ones would not fit into the answer.
+        const short = (text: string): string => (text.length > 64 ? "" : text);
+        const { publicKey: key, isOnline: awake, aura, trend, trendEmoji } = found;
+        const [primary, secondary] = [short(aura.primary), short(aura.secondary)];
+        const hat = { trend: short(trend), trend_emoji: short(trendEmoji) };
+        return [{ key, awake, primary, secondary, ...hat }];
+      };
+      nara.answer(find, async ({ payload: { names } }) => ({
+        naras: (await Promise.all((names ?? []).slice(0, namesPerCall).map(findFar))).flat(),
+      }));
+
+      let stopRinging: Cancel | undefined;
+      return {
+        start() {
+          stopRinging = bells?.ringIn(village, ring);
+          return accept(undefined);
+        },
+        stop: () => stopRinging?.(),
+      };
     });
 }
 

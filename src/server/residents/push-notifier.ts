@@ -86,9 +86,11 @@ export async function openPushNotifier(parts: PushNotifierParts): Promise<PostNo
 /** The first start creates them. With new keys, each page subscribes again at its next visit. */
 async function keysIn(store: Store): Promise<v.InferOutput<typeof keysSchema>> {
   const table = store.table({ name: "push-keys", ...limits.store.pushKeys });
+  const keys = generateVAPIDKeys();
+  // Of servers that start together, the first one decides.
+  await table.create("vapid", utf8(JSON.stringify(keys)));
   const stored = v.safeParse(keysSchema, fromUtf8((await table.get("vapid")) ?? new Uint8Array()));
   if (stored.success) return stored.output;
-  const keys = generateVAPIDKeys();
   await table.put("vapid", utf8(JSON.stringify(keys)));
   return keys;
 }

@@ -14,10 +14,10 @@ import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { createSystemRandom } from "../../adapters/random.ts";
 import type { LogLine, Random } from "../../nara/base/ports.ts";
+import { mintResidents } from "./mint-residents.ts";
 import {
   type ChosenResidents,
   chooseResidents,
-  mintResidents,
   type ResidentSoulsParts,
 } from "./resident-souls.ts";
 

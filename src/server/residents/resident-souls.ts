@@ -1,18 +1,22 @@
-/** Chooses the souls of the residents: from a file, or new ones that are as different as possible. */
+/** Chooses the souls of the residents: from a file or the store, or new ones. */
+
 import { existsSync } from "node:fs";
 import { accept, type Outcome } from "../../nara/base/outcome.ts";
-import type { Log, Random } from "../../nara/base/ports.ts";
-import { type Identity, mintIdentity } from "../../nara/identity/identity.ts";
+import type { Cancel, Log, Random } from "../../nara/base/ports.ts";
+import type { Identity } from "../../nara/identity/identity.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
 import { lockFile } from "../base/process-lock.ts";
 import { defaultResidents } from "../options/option-table.ts";
 import type { Options } from "../options/options.ts";
+import { mintResidents } from "./mint-residents.ts";
 import { addToSoulsFile, isReadableByOthers, readSoulsFile } from "./souls-file.ts";
-
-/** Souls that are minted for each resident. The most different ones are used. */
-const candidatesPerResident = 12;
+import type { StoredSoulsParts } from "./stored-souls.ts";
+import { soulsOfVillage } from "./stored-souls.ts";
 
 export interface ResidentSoulsParts {
   readonly options: Pick<Options, "souls" | "residents">;
+  /** The store of a cluster. It has the souls. A file only gives it the first ones. */
+  readonly shared?: Pick<StoredSoulsParts, "store" | "clock"> | undefined;
   /**
    * The file for the souls if the options name none. Undefined: new souls at each start, which are
    * not stored.
@@ -45,13 +49,18 @@ export async function chooseResidents(
   const { options, defaultFile, random, log } = parts;
   const wanted = options.residents ?? defaultResidents;
   const warn = (text: string): void => log({ level: "warn", service: "souls", text });
-  const newSouls = (release = () => {}): Outcome<ChosenResidents> =>
-    accept({
-      identities: mintResidents(wanted, random),
-      file: undefined,
-      async storeNewSouls() {},
-      release,
-    });
+  const withoutFile = (identities: readonly Identity[], release = () => {}) =>
+    accept({ identities, file: undefined, async storeNewSouls() {}, release });
+  const newSouls = (release?: Cancel) => withoutFile(mintResidents(wanted, random), release);
+
+  if (parts.shared !== undefined) {
+    const given = options.souls ? readSoulsFile(options.souls) : accept([]);
+    if (!given.ok) return given;
+    // The residents of the first village always get their names.
+    const stored = { ...parts.shared, random, claimName: async () => true };
+    const count = options.residents ?? (given.value.length || defaultResidents);
+    return withoutFile(await soulsOfVillage(stored, firstVillage, count, given.value));
+  }
 
   const isNamed = options.souls !== undefined;
   const file = options.souls ?? (wanted === 0 ? undefined : defaultFile);
@@ -105,55 +114,4 @@ function residentsFromFile(
     if (!added.ok) warn(`${added.refusal}, so ${missing.length} residents have new souls`);
   };
   return accept({ identities: [...known.slice(0, count), ...missing], file, storeNewSouls });
-}
-
-/**
- * Mints several souls for each resident and keeps those whose personalities differ most, also from
- * those of `others`.
- */
-export function mintResidents(
-  count: number,
-  random: Random,
-  others: readonly Identity[] = [],
-): readonly Identity[] {
-  const candidates = Array.from({ length: count * candidatesPerResident }, () =>
-    mintIdentity(random.bytes(32)),
-  );
-  const chosen: Identity[] = [];
-  const distances = candidates.map((candidate) =>
-    Math.min(...others.map((other) => distanceBetween(candidate, other))),
-  );
-  while (chosen.length < count) {
-    const furthest = distances.indexOf(Math.max(...distances));
-    const next = candidates[furthest];
-    if (next === undefined || distances[furthest] === unusable) break;
-    chosen.push(next);
-    for (const [index, candidate] of candidates.entries()) {
-      distances[index] = Math.min(distances[index] ?? 0, distanceBetween(candidate, next));
-    }
-  }
-  return chosen;
-}
-
-const unusable = Number.NEGATIVE_INFINITY;
-
-/**
- * `brave-llama` for `brave-llama-042`. People would confuse two residents with the same base name.
- */
-const baseNameOf = ({ name }: Identity): string => name.replace(/-\d+$/, "");
-
-/**
- * Two residents with the same base name are chosen last. Two with the same name are never chosen,
- * because both could not join.
- */
-function distanceBetween(one: Identity, other: Identity): number {
-  if (one.name === other.name) return unusable;
-  if (baseNameOf(one) === baseNameOf(other)) return -1;
-  const a = one.personality;
-  const b = other.personality;
-  return Math.hypot(
-    a.agreeableness - b.agreeableness,
-    a.sociability - b.sociability,
-    a.chill - b.chill,
-  );
 }

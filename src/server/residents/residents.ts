@@ -1,4 +1,5 @@
 /** Starts and stops the naras that live in the server. They are the same program as in a page. */
+
 import { noMesh } from "../../adapters/no-mesh.ts";
 import type { MemoryOwner } from "../../nara/backup/restore.ts";
 import type { Guide, MeshTransport } from "../../nara/base/mesh-transport.ts";
@@ -8,6 +9,7 @@ import type { WebApi } from "../../nara/web-api/web-api.ts";
 import type { LivingResident } from "./daily-life.ts";
 import type { AskedResident } from "./embedded-naras.ts";
 import type { GuardedResident } from "./heap-guard.ts";
+import { createResidentSharing } from "./resident-sharing.ts";
 
 /** What the server needs from a nara. */
 export interface Resident
@@ -20,6 +22,7 @@ export interface Resident
   start(): void;
   /** Says chau and disconnects. */
   stop(): Promise<void>;
+  stopWithoutChau(): Promise<void>;
 }
 
 export interface ResidentsParts {
@@ -44,8 +47,10 @@ export interface Residents {
   readonly names: readonly string[];
   /** The residents that have joined. */
   joined(): readonly Resident[];
-  /** All residents say chau at the same time. */
-  stop(): Promise<void>;
+  /** Never resolves if they are stopped before. */
+  readonly allJoined: Promise<unknown>;
+  /** All residents say chau at the same time, unless they go on at another server. */
+  stop(isReplaced?: boolean): Promise<void>;
 }
 
 /** Time between two residents that join, so that not all howdys come at the same time. */
@@ -57,28 +62,35 @@ export function startResidents(parts: ResidentsParts): Residents {
   const { identities, clock, random, crypto, plaza } = parts;
   const staggerMs = Math.min(residentStaggerMs, maxJoinMs / Math.max(1, identities.length));
   const joined: Resident[] = [];
+  const sharing = createResidentSharing(() => joined.map(({ runtime }) => runtime.ledger));
   let isStopping = false;
 
   const join = async (identity: Identity): Promise<void> => {
+    // Many villages may open at the same time, and each resident takes some milliseconds.
+    await clock.yieldToEventLoop();
+    if (isStopping) return;
     const log: Log = (line) => parts.log({ ...line, service: `${identity.name} ${line.service}` });
     const mesh = { ...(parts.meshOf?.(identity) ?? noMesh), guides: () => parts.guides };
-    const resident = parts.create(identity, { clock, random, crypto, plaza, mesh, log });
+    const resident = parts.create(identity, { clock, random, crypto, plaza, mesh, log, sharing });
     await parts.prepare?.(resident);
     if (isStopping) return;
     joined.push(resident);
     resident.start();
     parts.onJoined?.(identity.name, resident);
   };
-  const scheduled: Cancel[] = identities.map((identity, index) =>
-    clock.after(index * staggerMs, () => void join(identity)),
-  );
+  const scheduled: Cancel[] = [];
+  const joinLater = (identity: Identity, index: number): Promise<void> =>
+    new Promise((resolve) => {
+      scheduled.push(clock.after(index * staggerMs, () => resolve(join(identity))));
+    });
   return {
     names: identities.map(({ name }) => name),
     joined: () => joined,
-    stop: async () => {
+    allJoined: Promise.all(identities.map(joinLater)),
+    stop: async (isReplaced) => {
       isStopping = true;
       for (const cancel of scheduled) cancel();
-      await Promise.all(joined.map((resident) => resident.stop()));
+      await Promise.all(joined.map((one) => (isReplaced ? one.stopWithoutChau() : one.stop())));
     },
   };
 }

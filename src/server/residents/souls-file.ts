@@ -21,6 +21,12 @@ export function readSoulsFile(file: string): Outcome<readonly Identity[]> {
     if (errorCode(error) === "ENOENT") return accept([]);
     return refuse(`souls file ${file} cannot be read (${errorReason(error)})`);
   }
+  const parsed = parseSouls(text);
+  return parsed.ok ? parsed : refuse(`souls file ${file}, ${parsed.refusal}`);
+}
+
+/** A refusal begins with the number of the line. */
+export function parseSouls(text: string): Outcome<readonly Identity[]> {
   const residents: Identity[] = [];
   for (const [index, line] of text
     .replace(/^\u{feff}/u, "")
@@ -29,7 +35,7 @@ export function readSoulsFile(file: string): Outcome<readonly Identity[]> {
     const words = line.trim().split(/\s+/);
     if (words[0] === "" || words[0]?.startsWith("#")) continue;
     const resident = residentOf(words);
-    const at = `souls file ${file}, line ${index + 1}`;
+    const at = `line ${index + 1}`;
     if (!resident.ok) return refuse(`${at}: ${resident.refusal}`);
     const { name } = resident.value;
     if (residents.some((other) => other.name === name)) {
@@ -42,6 +48,8 @@ export function readSoulsFile(file: string): Outcome<readonly Identity[]> {
   return accept(residents);
 }
 
+export const lineOfSoul = ({ name, soulText }: Identity): string => `${name} ${soulText}\n`;
+
 /** Whether the file exists, and other users of this machine can read it. Windows has no such modes. */
 export const isReadableByOthers = (file: string): boolean =>
   platform() !== "win32" && ((statSync(file, { throwIfNoEntry: false })?.mode ?? 0) & 0o044) !== 0;
@@ -51,7 +59,7 @@ export async function addToSoulsFile(
   file: string,
   residents: readonly Identity[],
 ): Promise<Outcome<void>> {
-  const lines = residents.map(({ name, soulText }) => `${name} ${soulText}\n`);
+  const lines = residents.map(lineOfSoul);
   try {
     // The last line of an existing file may have no end.
     const start = existsSync(file)

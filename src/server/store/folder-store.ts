@@ -11,8 +11,8 @@ import { setImmediate } from "node:timers/promises";
 import pLimit from "p-limit";
 import * as v from "valibot";
 import type { Clock, Log } from "../../nara/base/ports.ts";
-import { errorReason } from "../base/error-code.ts";
-import { replaceFile } from "../base/replace-file.ts";
+import { errorCode, errorReason } from "../base/error-code.ts";
+import { replaceOwnFile } from "../base/replace-file.ts";
 import { createLocalStore, type TableMedium } from "./local-store.ts";
 import type { Store } from "./store.ts";
 
@@ -31,13 +31,13 @@ const FileHead = v.pipe(
 /** Also matches unfinished files. Files with other names are left alone. */
 const ownFileName = /^[0-9a-f]{64}/;
 const maxHeadBytes = 4096;
-const maxOpenFiles = 4;
+/** For each table, so that a newcomer does not wait for backups and looks. */
+const maxOpenFiles = 8;
 const filesPerTurn = 100;
 const logFailureEveryMs = 60_000;
 
 /** Returns at once. Each table reads its keys in the background, and its operations wait for that. */
 export function createFolderStore({ folder, clock, log }: FolderStoreParts): Store {
-  const limit = pLimit(maxOpenFiles);
   let quietUntilMs = Number.NEGATIVE_INFINITY;
 
   function logFailure(text: string): void {
@@ -48,6 +48,7 @@ export function createFolderStore({ folder, clock, log }: FolderStoreParts): Sto
 
   return createLocalStore(clock, (name): TableMedium => {
     const table = join(folder, name);
+    const limit = pLimit(maxOpenFiles);
     const fileOf = (key: string): string => join(table, fileNameOf(key));
     const attempt = <Result>(verb: string, fallback: Result, task: () => Promise<Result>) =>
       limit(task).catch((error) => {
@@ -66,8 +67,11 @@ export function createFolderStore({ folder, clock, log }: FolderStoreParts): Sto
         attempt("write", false, async () => {
           const head = { key, writtenMs, bytes: value.length, sha256: sha256(value) };
           const content = Buffer.concat([Buffer.from(`${JSON.stringify(head)}\n`), value]);
-          await mkdir(table, { recursive: true, mode: 0o700 });
-          await replaceFile(fileOf(key), content, 0o600);
+          await replaceOwnFile(fileOf(key), content).catch(async (error) => {
+            if (errorCode(error) !== "ENOENT") throw error;
+            await mkdir(table, { recursive: true, mode: 0o700 });
+            await replaceOwnFile(fileOf(key), content);
+          });
           return true;
         }),
       remove: (key) =>

@@ -4,7 +4,9 @@
  */
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
+import { createKeyQueues } from "./key-queues.ts";
 import type { Store, Table, TableSpec, WriteResult } from "./store.ts";
+import { bookkeepingBytes, maxKeyBytes } from "./store.ts";
 
 /** Holds the values of one table. It gets one call at a time for each key, and never rejects. */
 export interface TableMedium {
@@ -17,10 +19,7 @@ export interface TableMedium {
   remove(key: string): Promise<boolean>;
 }
 
-const maxKeyBytes = 400;
 const sweepEveryMs = 10_000;
-/** What a write that waits takes besides its value. */
-const bookkeepingBytes = 1024;
 
 export function createLocalStore(clock: Clock, mediumOf: (name: string) => TableMedium): Store {
   const tables = new Map<string, ReturnType<typeof openTable>>();
@@ -32,6 +31,7 @@ export function createLocalStore(clock: Clock, mediumOf: (name: string) => Table
       if (isClosed) void table.close();
       return table;
     },
+    trouble: () => "",
     async close() {
       isClosed = true;
       await Promise.all([...tables.values()].map((table) => table.close()));
@@ -46,8 +46,6 @@ function openTable(
 ): Table & Pick<Store, "close"> {
   /** The time of the last write of each key, oldest first. */
   const times = new Map<string, number>();
-  /** The last operation of each key that has unfinished ones. */
-  const queues = new Map<string, Promise<unknown>>();
   let waitingBytes = 0;
   let isClosed = false;
   let cancelSweep: Cancel = () => {};
@@ -62,15 +60,7 @@ function openTable(
     for (const [key, writtenMs] of entries) times.set(key, Math.min(writtenMs, startMs));
     sweep();
   });
-  const settled = (): Promise<unknown> => Promise.all([loaded, ...queues.values()]);
-
-  function inOrder<Result>(key: string, operation: () => Promise<Result>): Promise<Result> {
-    const result = (queues.get(key) ?? loaded).then(operation).finally(() => {
-      if (queues.get(key) === result) queues.delete(key);
-    });
-    queues.set(key, result);
-    return result;
-  }
+  const { inOrder, settled, isIdle } = createKeyQueues(loaded);
 
   function expire(key: string): void {
     times.delete(key);
@@ -104,22 +94,29 @@ function openTable(
     return "failed";
   }
 
-  async function write(how: "put" | "create", key: string, value: Uint8Array) {
+  const read = async (key: string) => (has(key) ? medium.read(key) : undefined);
+  const hasValue = async (key: string, expected: Uint8Array): Promise<boolean> => {
+    const value = await read(key);
+    return value !== undefined && Buffer.compare(value, expected) === 0;
+  };
+
+  async function write(key: string, value: Uint8Array, mayWrite: () => Promise<boolean>) {
     if (isClosed || waitingBytes > limits.server.backlogBytes) return "failed";
     if (Buffer.byteLength(key) > maxKeyBytes) return "failed";
     const copy = new Uint8Array(value);
     waitingBytes += copy.length + bookkeepingBytes;
     const result = await inOrder(key, async () =>
-      how === "create" && has(key) ? "exists" : writeNow(key, copy),
+      (await mayWrite()) ? writeNow(key, copy) : "exists",
     );
     waitingBytes -= copy.length + bookkeepingBytes;
     return result;
   }
 
   return {
-    get: (key) => inOrder(key, async () => (has(key) ? medium.read(key) : undefined)),
-    put: (key, value) => write("put", key, value),
-    create: (key, value) => write("create", key, value),
+    get: (key) => inOrder(key, () => read(key)),
+    put: (key, value) => write(key, value, async () => true),
+    create: (key, value) => write(key, value, async () => !has(key)),
+    replace: (key, expected, value) => write(key, value, () => hasValue(key, expected)),
     async delete(key) {
       if (isClosed) return false;
       return inOrder(key, async () => {
@@ -138,7 +135,7 @@ function openTable(
       cancelSweep();
       // Loading and writing can start the removal of expired entries.
       do await settled();
-      while (queues.size > 0);
+      while (!isIdle());
     },
   };
 }

@@ -1,5 +1,6 @@
 /** What every `Store` must do. */
 import { describe, expect, onTestFinished, test } from "vitest";
+import { maxParcelBytes } from "../../nara/base/limits.ts";
 import type { Store, TableSpec } from "./store.ts";
 
 export interface StoreUnderTest {
@@ -42,6 +43,23 @@ export function storeAcceptance(name: string, start: () => Promise<StoreUnderTes
       expect([...(await table.list("a"))].sort()).toEqual(["a", "a.b", "a/b"]);
     });
 
+    test("a prefix may end anywhere, also at a space or a slash", async () => {
+      const { table } = await open();
+      const keys = ["a", "a ", "a b", "a bc d", "a/", "a//", "a/b/c", "a/bc", "ab/c"];
+      for (const key of keys) void table.put(key, one);
+      for (const prefix of [...keys, "a/b", "a/b/", "b/"]) {
+        const expected = keys.filter((key) => key.startsWith(prefix));
+        expect([prefix, (await table.list(prefix)).toSorted()]).toEqual([prefix, expected]);
+      }
+    });
+
+    test("the largest parcel fits", async () => {
+      const { table } = await open();
+      const large = Buffer.alloc(maxParcelBytes, "a pattern of 23 letters");
+      expect(await table.create("alice", large)).toBe("stored");
+      expect(large.equals((await table.get("alice")) ?? one)).toBe(true);
+    });
+
     test("tables share entries only if they have the same name", async () => {
       const { store, table } = await open();
       await table.put("alice", one);
@@ -54,6 +72,15 @@ export function storeAcceptance(name: string, start: () => Promise<StoreUnderTes
       const results = await Promise.all([table.create("alice", one), table.create("alice", two)]);
       expect(results).toEqual(["stored", "exists"]);
       expect(await table.get("alice")).toEqual(one);
+    });
+
+    test("of two who replace the same value, the first wins, and an absent entry is not replaced", async () => {
+      const { table } = await open();
+      expect(await table.replace("alice", one, two)).toBe("exists");
+      await table.create("alice", one);
+      const replacing = [two, bytesOf("three")].map((value) => table.replace("alice", one, value));
+      expect(await Promise.all(replacing)).toEqual(["stored", "exists"]);
+      expect(await table.get("alice")).toEqual(two);
     });
 
     test("operations on a key keep their order, also if nobody awaits them", async () => {

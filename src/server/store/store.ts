@@ -4,13 +4,17 @@
  */
 
 export interface TableSpec {
-  /** Letters a–z, digits and "-". It becomes the name of a folder. */
+  /** Letters a–z, digits and "-". It becomes the name of a folder, or of a bucket in NATS. */
   readonly name: string;
   /** How long an entry is kept after its last put or create. Then it is deleted. */
   readonly keptMs: number;
   /** A full table refuses new keys. It never evicts an entry that has not expired. */
   readonly maxEntries: number;
 }
+
+export const maxKeyBytes = 400;
+/** What an operation that waits takes besides its value. */
+export const bookkeepingBytes = 1024;
 
 /** After any result but "stored", the table is as it was before. */
 export type WriteResult = "stored" | "exists" | "full" | "failed";
@@ -26,6 +30,8 @@ export interface Table {
   put(key: string, value: Uint8Array): Promise<WriteResult>;
   /** Adds an entry only if it is absent. Of several calls at the same time, one succeeds. */
   create(key: string, value: Uint8Array): Promise<WriteResult>;
+  /** Replaces an entry only if it has the expected value. Otherwise the result is "exists", also if it is absent. */
+  replace(key: string, expected: Uint8Array, value: Uint8Array): Promise<WriteResult>;
   /** @returns whether this call removed the entry */
   delete(key: string): Promise<boolean>;
   /** The keys that begin with `prefix`, in any order. */
@@ -35,6 +41,8 @@ export interface Table {
 export interface Store {
   /** The same name gives the same table, with the first spec. */
   table(spec: TableSpec): Table;
+  /** "" or why the store cannot be reached, for /readyz. Operations wait meanwhile. */
+  trouble(): string;
   /** Waits for all writes. Later writes fail. */
   close(): Promise<void>;
 }

@@ -24,7 +24,7 @@ import { inPieces, type WebRoutes } from "./web-routes.ts";
 
 export interface CardsParts {
   readonly clock: Pick<Clock, "monotonicMs">;
-  findNara(name: string): EmbeddedNara | undefined;
+  findNara(name: string): Promise<EmbeddedNara | undefined>;
 }
 
 interface CachedPicture {
@@ -51,8 +51,8 @@ export function createCards({ clock, findNara }: CardsParts): WebRoutes {
     return { png, svg: svgAround(png, `${card.title}: ${card.caption}`) };
   };
 
-  const pictureOf = (name: string, source: Source): CachedPicture | undefined => {
-    const found = findNara(name);
+  const pictureOf = async (name: string, source: Source): Promise<CachedPicture | undefined> => {
+    const found = await findNara(name);
     const nara = found?.aura.primary ? found : undefined;
     const key = nara === undefined ? "" : name;
     const kept = pictures.get(key);
@@ -72,7 +72,7 @@ export function createCards({ clock, findNara }: CardsParts): WebRoutes {
   return routes.get("/card/:file", async ({ req, env }, next) => {
     const [, name, format] = /^(.+)\.(png|svg)$/s.exec(req.param("file")) ?? [];
     if (name === undefined) return next();
-    const picture = pictureOf(name, env.source);
+    const picture = await pictureOf(name, env.source);
     if (picture === undefined) return tooManyPictures();
     const { png, svg } = await picture.files;
     const [body, type] = format === "svg" ? [svg, "image/svg+xml"] : [png, "image/png"];

@@ -39,7 +39,7 @@ export interface PatCounterParts {
 
 export interface PatRouteParts {
   readonly pats: PatCounter;
-  findNara(name: string): EmbeddedNara | undefined;
+  findNara(name: string): Promise<EmbeddedNara | undefined>;
 }
 
 export function openPatCounter({ clock, random, store }: PatCounterParts): PatCounter {
@@ -81,8 +81,8 @@ export function createPatRoute({ pats, findNara }: PatRouteParts): WebRoutes {
   // The frame has no origin, so it can read the status only if all origins can.
   const headers = { "access-control-allow-origin": "*" };
   const routes: WebRoutes = new Hono();
-  return routes.post("/embed/:name/pat", ({ req, env: { source }, body }) => {
-    const key = findNara(req.param("name"))?.publicKey;
+  return routes.post("/embed/:name/pat", async ({ req, env: { source }, body }) => {
+    const key = (await findNara(req.param("name")))?.publicKey;
     if (!key) return body(null, 404, headers);
     // Only a few pats of one source may wait for the disk (`limits.source.leastPlaces`).
     const leavePlace = source.takePlace("pats", 0);

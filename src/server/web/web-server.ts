@@ -1,4 +1,5 @@
 /** The page's port: its routes, and the WebSockets to plazas and tunnels. */
+
 import type { IncomingMessage, Server } from "node:http";
 import type { SecureContextOptions } from "node:tls";
 import { getRequestListener } from "@hono/node-server";
@@ -9,7 +10,7 @@ import { maxParcelBytes } from "../../nara/base/limits.ts";
 import { copyText } from "../../nara/codec/json-reader.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
 import { maxFrameBytes } from "../../tunnel/frames.ts";
-import { tunnelProtocol } from "../../tunnel/handshake.ts";
+import { firstVillage, tunnelProtocol } from "../../tunnel/handshake.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import {
@@ -22,6 +23,7 @@ import { createHttpServer, type HttpCall, refuseRequest } from "../entry/http-se
 import type { RequestRefusal, RequestRules } from "../entry/request-rules.ts";
 import type { Source } from "../entry/source.ts";
 import type { Sources } from "../entry/sources.ts";
+import type { VillageId } from "../plaza/village-id.ts";
 import type { Store } from "../store/store.ts";
 import { createCards } from "./cards.ts";
 import { createEmbedNews } from "./embed-news.ts";
@@ -38,20 +40,25 @@ export interface WebServerParts extends ServerContext {
   readonly pats: PatCounter;
   /** With it, the server uses HTTPS. */
   readonly tls: SecureContextOptions | undefined;
-  /** @param village "" for the main plaza */
-  admitToPlaza(village: string, connection: Connection): void;
+  admitToPlaza(village: VillageId, connection: Connection): void;
   /** Undefined: this server has no tunnels. */
   readonly admitTunnel: ((connection: Connection, host: string) => void) | undefined;
   /** What the residents know about a nara, for other websites. */
-  findNara(name: string): EmbeddedNara | undefined;
+  findNara(name: string): Promise<EmbeddedNara | undefined>;
   /** Why the server should get no visitors now, in a line for each part. */
   troubles(): readonly string[];
   /** The text of `/metrics`. Undefined: the path does not exist. */
-  readonly metricsText: (() => Promise<string>) | undefined;
+  readonly metricsText: (() => string) | undefined;
 }
 
-/** `/mqtt` is the main plaza, and `/mqtt/NAME` that of a village (src/worker/plaza-choice.ts). */
-const plazaPath = /^\/mqtt(?:\/([^/]+))?$/;
+/** `/mqtt` is the first village, `/mqtt?village=2` the second, and `/mqtt/NAME` that of a website. */
+function villageAt(request: IncomingMessage): VillageId | undefined {
+  const [isPlaza, website] = /^\/mqtt(?:\/([^/]+))?$/.exec(pathOf(request)) ?? [];
+  if (isPlaza === undefined || website !== undefined) return website && copyText(website);
+  const [, number = firstVillage] =
+    /[?&]village=([1-9]\d{0,5})(?:&|$)/.exec(request.url ?? "") ?? [];
+  return Number(number);
+}
 
 /** The server does not listen yet. */
 export function createWebServer(parts: WebServerParts): Server {
@@ -105,7 +112,7 @@ function createRoutes(parts: WebServerParts): WebRoutes {
     // Only this way of writing the path was checked by the stricter rules.
     if (metricsText === undefined || pathOf(env.request) !== "/metrics") return next();
     const type = "text/plain; version=0.0.4; charset=utf-8";
-    return body(await metricsText(), 200, { "content-type": type });
+    return body(metricsText(), 200, { "content-type": type });
   });
   routes.route("/", createEmbedNews(parts));
   routes.route("/", createPatRoute(parts));
@@ -123,20 +130,22 @@ function createUpgrade({ rules, admitTunnel, admitToPlaza }: WebServerParts) {
   const plazaSockets = webSocketServer(limits.connection.bodyBytes, "mqtt", "mqttv3.1");
   const tunnelSockets = webSocketServer(maxFrameBytes, tunnelProtocol);
 
-  const admit = (connection: Connection, request: IncomingMessage, village?: string) => {
+  const admit = (connection: Connection, request: IncomingMessage, village?: VillageId) => {
     const refusal = rules.refusalOf(request.headers);
     if (refusal !== undefined) return closeRefused(connection, refusal);
-    if (village !== undefined) return admitToPlaza(copyText(village), connection);
+    if (village !== undefined) return admitToPlaza(village, connection);
+    if (admitTunnel === undefined)
+      return connection.close(closeCode.noAddress, "this server has no mesh");
     const called = rules.calledHost(request.headers);
-    if (called.ok) admitTunnel?.(connection, called.value);
+    if (called.ok) admitTunnel(connection, called.value);
     else closeRefused(connection, called.refusal);
   };
 
   return (request: IncomingMessage, head: Buffer, source: Source, overLimit?: string): void => {
     const { socket } = request;
-    const isTunnel = pathOf(request) === "/tunnel" && admitTunnel !== undefined;
-    const [isPlaza, village = ""] = plazaPath.exec(pathOf(request)) ?? [];
-    if (!isTunnel && isPlaza === undefined) {
+    const isTunnel = pathOf(request) === "/tunnel";
+    const village = villageAt(request);
+    if (!isTunnel && village === undefined) {
       const answer = "HTTP/1.1 404 Not Found\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
       return void socket.end(answer, () => socket.destroy());
     }
@@ -144,7 +153,7 @@ function createUpgrade({ rules, admitTunnel, admitToPlaza }: WebServerParts) {
     (isTunnel ? tunnelSockets : plazaSockets).handleUpgrade(request, socket, head, (ws) => {
       const connection = webSocketConnection(ws, socket, source);
       if (overLimit !== undefined) connection.close(closeCode.tryLater, overLimit);
-      else admit(connection, request, isTunnel ? undefined : village);
+      else admit(connection, request, village);
     });
   };
 }

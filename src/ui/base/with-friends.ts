@@ -1,4 +1,7 @@
-/** Friends are always among the neighbours, also if my nara has forgotten them. Muted naras have no nickname. */
+/**
+ * Friends are always among the neighbours, also if my nara has forgotten them or they live in another village.
+ * Muted naras have no nickname.
+ */
 import type { FriendsView, FriendView, NeighbourView } from "../../nara/view/view.ts";
 import { isCharacterKnown } from "./known-looks.ts";
 import { browserBadge } from "./names.ts";
@@ -15,11 +18,21 @@ const asleep: Omit<
 
 /** A friend is known by key. If another nara has its name now, the friend is shown instead. */
 function asNeighbour(friend: FriendView, named: NeighbourView | undefined): NeighbourView {
-  const { key: publicKey, name, id, aura, personality, nickname } = friend;
-  const known = named?.publicKey === publicKey ? named : undefined;
+  const { key: publicKey, name, id, aura, personality, nickname, elsewhere } = friend;
+  const known = named?.publicKey === publicKey && elsewhere === null ? named : undefined;
   if (known !== undefined && isCharacterKnown(known)) return known;
   const looks = { id, aura: { ...aura }, personality: { ...personality }, nickname };
-  return { ...asleep, ...known, name, publicKey, flair: browserBadge, ...looks };
+  const awake = elsewhere === "awake" && { online: "ONLINE" as const };
+  return {
+    ...asleep,
+    ...awake,
+    ...friend.hat,
+    ...known,
+    name,
+    publicKey,
+    flair: browserBadge,
+    ...looks,
+  };
 }
 
 export function withFriends(

@@ -22,6 +22,7 @@ export function sampleFriend(
     ...{ key, name, nickname, id, aura, personality, sinceMs: 0, standing: "friend" },
     ...{ isMuted: false, lastLetter: null, game: null, lastResult: null, revision: "" },
     unreadLetters: news.filter(({ type, state }) => type === "letter" && state === "unread").length,
+    elsewhere: null,
     score: { won: 0, lost: 0, drawn: 0 },
     counts: { letter: never, wave: never, tease: never },
     ...more,

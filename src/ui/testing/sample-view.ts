@@ -355,6 +355,7 @@ export const sampleView = (count: number, nowMs: number, mine = 5): NaraView => 
       trouble: "",
       chosen: "auto",
       mode: "hybrid",
+      village: 1,
       isWebApiOn: false,
       missing: [],
       peers: neighbours.length,

@@ -1,4 +1,5 @@
 /** Clients of a server's relay: naras with a tunnel, tunnels whose frames a test writes, and callers. */
+
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { type IncomingMessage, type OutgoingHttpHeaders, request } from "node:http";
@@ -20,6 +21,7 @@ import {
   signSyncEvent,
 } from "../../../src/nara/events/sync-event.ts";
 import { decodeFrame, encodeFrame, type TunnelFrame } from "../../../src/tunnel/frames.ts";
+import type { VillageWish } from "../../../src/tunnel/handshake.ts";
 import { answerChallenge } from "../../../src/tunnel/handshake.ts";
 import { startServer } from "./server.ts";
 
@@ -45,9 +47,14 @@ export function sourceOf(name: string): string {
 export const until = <Value>(check: () => Value | Promise<Value>, timeout = 20_000) =>
   vi.waitUntil(check, { timeout, interval: 25 });
 
-export function answerTo(challenge: string, name: string, owner = name): string {
+export function answerTo(
+  challenge: string,
+  name: string,
+  owner = name,
+  wish?: VillageWish,
+): string {
   const { host } = JSON.parse(challenge) as { host: string };
-  const answer = answerChallenge(challenge, identityOf(name, owner), host, Date.now());
+  const answer = answerChallenge(challenge, identityOf(name, owner), host, Date.now(), wish);
   if (!answer.ok) throw new Error(answer.refusal);
   return answer.value;
 }
@@ -69,6 +76,8 @@ export function chauOf(name: string, owner = name, signer = owner): string {
 export interface JoinSettings {
   readonly keyOwner?: string;
   readonly from?: string;
+  /** Without it, the nara is in the first village. */
+  readonly wish?: VillageWish;
   /** Without it, the nara answers every request with its name. */
   readonly handler?: MeshHandler;
 }
@@ -98,11 +107,11 @@ export async function startRelay(
   /** Answers the challenge. `outcome` is the welcome, or the code and the reason of the refusal. */
   const shakeHands = async (
     name: string,
-    { keyOwner = name, from = sourceOf(name) }: JoinSettings = {},
+    { keyOwner = name, from = sourceOf(name), wish }: JoinSettings = {},
   ) => {
     const raw = connectRaw(from);
     const answered = raw.challenge.then((challenge) => {
-      raw.socket.send(answerTo(challenge, name, keyOwner));
+      raw.socket.send(answerTo(challenge, name, keyOwner, wish));
       return raw.nextText();
     });
     return { ...raw, outcome: await Promise.race([answered, raw.closed]) };
@@ -122,6 +131,7 @@ export async function startRelay(
     };
     const welcome = JSON.parse(outcome) as {
       address: string;
+      village: number;
       guides: { name: string; key: string }[];
     };
     return { socket, closed, frames, say, ...welcome };
@@ -132,6 +142,7 @@ export async function startRelay(
     const { keyOwner = name, from = sourceOf(name) } = settings;
     const client = createTunnelClient({
       url: tunnelUrl,
+      inVillage: settings.wish,
       identity: identityOf(name, keyOwner),
       clock,
       random: createSystemRandom(),

@@ -3,6 +3,7 @@
  * guides for it (docs/explanation/trust-and-life.md). The reference has no such request.
  *
  * An answer may be too short for all of them. So it begins with those that `?first=NAME,NAME` names.
+ * `?since=MS` leaves out the others that were last seen before this Unix time, unless they are trusted.
  */
 
 import { maxFrameBytes } from "../../base/limits.ts";
@@ -27,7 +28,13 @@ export const acquaintancesEndpoint = (parts: EndpointParts): Endpoint => ({
   answer({ rawQuery }) {
     const first = new Set(queryValue(rawQuery, "first").split(","));
     const rankOf = ({ name }: Acquaintance): number => (first.has(name) ? 0 : 1);
-    const naras = parts.acquaintances().toSorted((one, other) => rankOf(one) - rankOf(other));
+    const sinceMs = Number(queryValue(rawQuery, "since")) || 0;
+    const isWanted = ({ name, isTrusted, life }: Acquaintance): boolean =>
+      first.has(name) || isTrusted || life.lastSeenMs >= sinceMs;
+    const naras = parts
+      .acquaintances()
+      .filter(isWanted)
+      .sort((one, other) => rankOf(one) - rankOf(other));
     return jsonAnswer(acquaintancesAnswer, { naras: firstThatFit(naras) });
   },
 });

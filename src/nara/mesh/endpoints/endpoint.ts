@@ -3,7 +3,7 @@
 import type { DropReason } from "../../base/drops.ts";
 import type { MeshRequest, MeshResponse } from "../../base/mesh-transport.ts";
 import type { Outcome } from "../../base/outcome.ts";
-import type { Clock, Crypto, KeyPair, Random } from "../../base/ports.ts";
+import type { Clock, Crypto, KeyPair, Ports, Random } from "../../base/ports.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
 import type { Ledger } from "../../ledger/ledger-types.ts";
 import type { Clout } from "../../projections/clout.ts";
@@ -70,7 +70,7 @@ export interface ZineExchange {
 }
 
 /** What the endpoints need from the nara. Each one uses a part of it. */
-export interface EndpointParts {
+export interface EndpointParts extends Pick<Ports, "sharing"> {
   readonly me: {
     readonly name: string;
     /** Base64. */
@@ -116,7 +116,7 @@ export interface EndpointParts {
   /** This nara has exchanged zines with another one. */
   onZine?(exchange: ZineExchange): void;
   /** The events that a zine of this nara contains now. */
-  zineContents(): readonly PrintedEvent[];
+  zineContents(receiver: string): readonly PrintedEvent[];
   /** @param count how many were dropped; without it, one */
   countDrop(reason: DropReason, count?: number): void;
   /** Looks up the key of a nara, if it is unknown. */

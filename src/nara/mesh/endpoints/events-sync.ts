@@ -13,18 +13,18 @@ import { createRecentAnswers } from "./recent-answers.ts";
 
 type EventsSyncParts = Pick<
   EndpointParts,
-  "me" | "keyPair" | "keyring" | "clock" | "random" | "ledger" | "countDrop"
+  "me" | "keyPair" | "keyring" | "clock" | "random" | "ledger" | "countDrop" | "sharing"
 >;
 
 /**
  * Size of the cache of printed events, in UTF-16 units. A page of 5000 events fits in, with 500 units
- * each. It needs up to 6 MB, and each resident of a server has its own.
+ * each. It needs up to 6 MB, and the residents of a village share it.
  */
 const maxPrintedUnits = 3 * 1024 * 1024;
 
 export function eventsSyncEndpoint(parts: EventsSyncParts): Endpoint {
-  const { me, keyPair, clock, random, ledger } = parts;
-  const printEvent = createEventPrinter(maxPrintedUnits, parts.keyring.idOf);
+  const { me, keyPair, clock, random, ledger, sharing } = parts;
+  const printEvent = createEventPrinter(maxPrintedUnits, parts.keyring.idOf, sharing);
   const recent = createRecentAnswers(clock, ledger);
 
   const write = (request: SyncRequest): MeshResponse => {

@@ -85,7 +85,7 @@ export function gossipZineEndpoint(parts: GossipZineParts): Endpoint {
         signOfLife: (name, atS) => measure(() => parts.onSignOfLife(name, atS)),
       });
       return measure(() => {
-        const contents = parts.zineContents();
+        const contents = parts.zineContents(sender);
         parts.onZine?.({ received: zine.ids.length, sent: contents.length });
         return jsonText(writeZine(contents, { name: me.name, keyPair }, clock.nowNs()));
       });

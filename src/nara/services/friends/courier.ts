@@ -12,6 +12,7 @@ import { browserBadge } from "../../identity/flair.ts";
 import { namePrefix } from "../../runtime/message.ts";
 import type { Addressee, ServiceContext } from "../../runtime/service.ts";
 import { type Friend, friendIn, type HistoryEntry, isMutedIn } from "./circle.ts";
+import { isOnlineHere } from "./far-friends.ts";
 import { ticketOf } from "./invitation.ts";
 import type { KeptCircle } from "./kept-circle.ts";
 import { type Mail, type NaraCard, noticeOf, readMail } from "./mail.ts";
@@ -49,6 +50,8 @@ export interface CourierParts {
   /** @param arrivedAtMs at the post office, or else here. @returns whether the mail deserves a receipt */
   take(mail: Mail, arrivedAtMs: number): boolean;
   takePats(count: number): void;
+  /** A round at this post office has succeeded. */
+  onVisited(office: Addressee): void;
 }
 
 /** A mail on its way. A receipt has no entry. */
@@ -88,12 +91,9 @@ export function createCourier(nara: ServiceContext, parts: CourierParts): Courie
   const addresseeOf = (name: string): Addressee =>
     nara.contact(name) ?? { name, id: namePrefix + name };
 
-  const isOnline = ({ key, name }: Pick<NaraCard, "key" | "name">): boolean =>
-    nara.keyring.keyOf(name) === key && nara.lives.lifeOf(name).online === "ONLINE";
-
   /** Anybody can make an invitation in the name of a Go nara, which would warn of messages that it does not know. */
   const takesMail = ({ card, secret }: Friend): boolean =>
-    isOnline(card) &&
+    isOnlineHere(nara, card) &&
     (secret === "" ||
       nara
         .neighbours()
@@ -229,6 +229,7 @@ export function createCourier(nara: ServiceContext, parts: CourierParts): Courie
     const isDone =
       isLoaded &&
       (await (office && needsOffice ? visit(addresseeOf(office.name)) : sendAll(undefined)));
+    if (isDone && office) parts.onVisited(addresseeOf(office.name));
     failures = isDone ? 0 : failures + 1;
     if (isDone) for (const resolve of served) resolve();
     else {
@@ -280,7 +281,7 @@ export function createCourier(nara: ServiceContext, parts: CourierParts): Courie
     },
     async handTo(card, content) {
       const mail = { id: parts.newToken(), atMs: nowMs(), secret: "", content };
-      const sealed = isOnline(card) ? await seal(card.key, mail) : undefined;
+      const sealed = isOnlineHere(nara, card) ? await seal(card.key, mail) : undefined;
       return sealed !== undefined && callNara(card.name, sealed);
     },
     postOffice() {

@@ -9,6 +9,7 @@ import {
   type MailState,
 } from "./circle.ts";
 import type { PostOfficeState } from "./courier.ts";
+import type { FarFriend, FarFriends } from "./far-friends.ts";
 import { type FriendGame, gamesWith } from "./games.ts";
 import { codeOf, type Invitation } from "./invitation.ts";
 import type { NaraCard } from "./mail.ts";
@@ -32,6 +33,10 @@ export interface FriendView extends NaraCard {
   readonly sinceMs: number;
   /** `invited`: this nara has accepted, and has not heard from the friend yet. `refused`: the friend takes no mail from it. */
   readonly standing: "friend" | "invited" | "refused";
+  /** How it is in the other village in which it lives. Null for a neighbour, and while that is not known. */
+  readonly elsewhere: "awake" | "asleep" | null;
+  /** Of a friend in another village. That of a neighbour is in its own view. */
+  readonly hat?: FarFriend["hat"];
   readonly isMuted: boolean;
   readonly unreadLetters: number;
   readonly lastLetter: MomentView | null;
@@ -101,7 +106,7 @@ const copyOf = (card: NaraCard): NaraCard => ({
   personality: { ...card.personality },
 });
 
-function friendView(friend: Friend, isMuted: boolean): FriendView {
+function friendView(friend: Friend, isMuted: boolean, far: FarFriend | undefined): FriendView {
   const { card, sinceMs, secret, history } = friend;
   const ofType = (type: MomentView["type"]) => history.filter(({ deed }) => deed.type === type);
   const count = (type: MomentView["type"]) => {
@@ -115,8 +120,10 @@ function friendView(friend: Friend, isMuted: boolean): FriendView {
   const isRefused = history.findLast(({ isMine }) => isMine)?.state === "refused";
   const unsettled = history.filter(({ state }) => state !== "delivered" && state !== "read");
   return {
-    ...copyOf(card),
+    ...copyOf({ ...card, aura: far?.aura ?? card.aura }),
     sinceMs,
+    elsewhere: far === undefined ? null : far.isAwake ? "awake" : "asleep",
+    ...(far?.hat && { hat: { ...far.hat } }),
     standing: isRefused ? "refused" : secret === "" ? "friend" : "invited",
     isMuted,
     unreadLetters: ofType("letter").filter(({ state }) => state === "unread").length,
@@ -138,10 +145,16 @@ const newsOf = ({ card, history }: Friend): readonly MomentView[] =>
 
 export function friendsView(
   circle: Circle,
-  now: Pick<FriendsView, "postOffice" | "pushKey"> & { myCard(): NaraCard; readonly atMs: number },
+  now: Pick<FriendsView, "postOffice" | "pushKey"> & {
+    myCard(): NaraCard;
+    readonly farFriend: FarFriends["of"];
+    readonly atMs: number;
+  },
 ): FriendsView {
   const isOpen = ({ expiresAtMs }: Pick<Invitation, "expiresAtMs">) => expiresAtMs > now.atMs;
-  const all = circle.friends.map((one) => friendView(one, isMutedIn(circle, one.card.key)));
+  const all = circle.friends.map((one) =>
+    friendView(one, isMutedIn(circle, one.card.key), now.farFriend(one.card)),
+  );
   return {
     all,
     invitations: circle.invitations.filter(isOpen).map(({ askedKey, usedBy, ...invitation }) => ({

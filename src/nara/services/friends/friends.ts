@@ -21,12 +21,13 @@ import {
   readCircle,
 } from "./circle.ts";
 import { createCourier } from "./courier.ts";
+import { followFarFriends } from "./far-friends.ts";
 import { friendsView, type MomentView, momentOf } from "./friends-view.ts";
 import { gamesWith } from "./games.ts";
 import { keepCircle } from "./kept-circle.ts";
 import { letterLimit, maxMuted } from "./limits.ts";
 import { keySchema, type NaraCard } from "./mail.ts";
-import { bell, collect, handOver, leave } from "./messages.ts";
+import { bell, collect, find, handOver, leave } from "./messages.ts";
 import { takeMail } from "./take-mail.ts";
 
 export interface FriendsParts {
@@ -37,7 +38,7 @@ export interface FriendsParts {
 const maxPatsKept = 10;
 
 export const createFriends = (parts: FriendsParts) =>
-  service("friends", [collect, leave, bell, handOver], (nara) => {
+  service("friends", [collect, leave, find, bell, handOver], (nara) => {
     const { me, personality } = nara;
     const kept = keepCircle(nara);
     const { circle, save } = kept;
@@ -50,12 +51,15 @@ export const createFriends = (parts: FriendsParts) =>
     });
     let isInFront = false;
 
+    const farFriends = followFarFriends(nara, circle);
     const courier = createCourier(nara, {
+      onVisited: farFriends.check,
       kept,
       myCard,
       newToken,
       take(mail, atMs) {
         const { key, name } = mail.from;
+        if (friendIn(circle, key)) farFriends.heardFrom(key);
         // A friend is known by key, whoever has its name now. A stranger must not come under the name of another.
         const isImpostor = !friendIn(circle, key) && (nara.keyring.keyOf(name) ?? key) !== key;
         return !isImpostor && takeMail(circle, mail, { atMs, newToken });
@@ -163,11 +167,15 @@ export const createFriends = (parts: FriendsParts) =>
         return friend === undefined ? refuse(texts().noFriend) : run(friend, ...args);
       });
 
+    const reconnected = (): void => {
+      farFriends.reconnected();
+      courier.reconnected();
+    };
     let stopListening = (): void => {};
     return {
       start() {
-        stopListening = nara.mesh.onChange(courier.reconnected);
-        nara.onPlazaOpen(courier.reconnected);
+        stopListening = nara.mesh.onChange(reconnected);
+        nara.onPlazaOpen(reconnected);
         return accept(undefined);
       },
       stop: () => stopListening(),
@@ -175,6 +183,7 @@ export const createFriends = (parts: FriendsParts) =>
         friends: () =>
           friendsView(circle, {
             myCard,
+            farFriend: farFriends.of,
             atMs: nowMs(),
             postOffice: courier.postOffice(),
             pushKey: courier.pushKey(),

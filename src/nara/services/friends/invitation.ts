@@ -32,6 +32,9 @@ export function codeOf({ from, secret, expiresAtMs }: Invitation): string {
   return encodeBase64(utf8(json)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
 
+/** The name of the nara that invites. Undefined without a readable code. */
+export const inviterIn = (code = ""): string | undefined => readInvitation(code.trim())?.from.name;
+
 /** Undefined if the code is damaged or incomplete. */
 export function readInvitation(code: string): Invitation | undefined {
   const base64 = code.replaceAll("-", "+").replaceAll("_", "/");

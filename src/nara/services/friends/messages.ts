@@ -80,6 +80,29 @@ export const bell = meshRequest("post:bell", struct({}), {
   answer: meshRequest("post:door", struct({ in_front: bool }), options),
 });
 
+/** The server looks up each name, so this bounds the work of one call. */
+export const namesPerCall = 16;
+
+const farNaraType = struct({
+  key: text,
+  awake: bool,
+  primary: text,
+  secondary: text,
+  trend: text,
+  trend_emoji: text,
+});
+export type FarNara = ValueOf<typeof farNaraType>;
+
+/**
+ * Asks which of these naras live in other villages of the server, and whether they are awake. Each embed tells as
+ * much. The rate is enough to ask twice a minute about the most friends.
+ */
+export const find = meshRequest("post:find", struct({ names: list(text, namesPerCall) }), {
+  ...options,
+  perMinute: 30,
+  answer: meshRequest("post:found", struct({ naras: list(farNaraType, namesPerCall) }), options),
+});
+
 /** Mail for a nara that is online, without a post office. */
 export const handOver = meshRequest("friends:mail", struct({ sealed: text }), {
   ...options,

@@ -4,6 +4,9 @@
  * trusted. When it stops, the last zine contains its chau, and no
  * events of others. A nara that does not use the plaza also searches for others (discovery.ts).
  * (docs/reference/protocol/events-and-ledger.md §7)
+ *
+ * Where there are guides, a page hears the plaza itself, and they tell it all lives. So of the events of others, a
+ * zine from or to a page passes on only what naras did to each other. Go naras get everything.
  */
 
 import { msOf } from "../../base/nanoseconds.ts";
@@ -11,7 +14,7 @@ import { accept, type Outcome } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { shuffled } from "../../base/shuffled.ts";
 import { isTrustedTier } from "../../base/tiers.ts";
-import { social } from "../../events/social.ts";
+import { isEvidence, social } from "../../events/social.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import type { OnlineState } from "../../identity/looks.ts";
 import type { MemoryProfile } from "../../identity/memory-mode.ts";
@@ -53,8 +56,8 @@ export interface GossipParts {
 export interface Gossip {
   readonly service: Service;
   counts(): ZineCounts;
-  /** The events that a zine of this nara contains now. */
-  zineContents(): readonly PrintedEvent[];
+  /** The events that a zine of this nara to this receiver contains now. */
+  zineContents(receiver: string): readonly PrintedEvent[];
   /** Another nara has exchanged zines with this one. */
   countExchange(exchange: ZineExchange): void;
 }
@@ -113,18 +116,31 @@ export function createGossip(parts: GossipParts): Gossip {
       certainPresenceOf: parts.certainPresenceOf,
       recentReports: parts.recentReports,
     });
-    const zineContents = (): readonly PrintedEvent[] => contentsAt(nara.clock.nowNs());
+
+    /** Evidence shows that the receiver is a nara of this program. */
+    const needsOnlyDeeds = (receiver: string): boolean =>
+      nara.mesh.guides().length > 0 &&
+      (nara.trust.isGuided() || nara.trust.tierOf(receiver) !== "guide") &&
+      nara.ledger.targeting("social", receiver).some(({ payload }) => isEvidence(payload)) &&
+      parts.mode() !== "gossip" &&
+      parts.neighbours.neighbour(receiver)?.status.transportMode !== "gossip";
+
+    const isOwnOrDeed = ({ event }: PrintedEvent): boolean =>
+      event.emitter === nara.me.name || (event.kind === "social" && !isEvidence(event.payload));
+
+    const zineContents = (receiver: string, all = contentsAt(nara.clock.nowNs())) =>
+      needsOnlyDeeds(receiver) ? all.filter(isOwnOrDeed) : all;
 
     const discovery = createDiscovery({
       ...parts,
       nara,
-      exchangeZine: (name) => exchangeZine(name, zineContents()),
+      exchangeZine: (name) => exchangeZine(name, zineContents(name)),
     });
 
     /** Sends a zine to some neighbours. Resolves when all of them have answered or failed. */
     const sendZines = async (): Promise<void> => {
       if (parts.mode() === "mqtt" || nara.mesh.address() === "") return;
-      const contents = zineContents();
+      const contents = contentsAt(nara.clock.nowNs());
       if (contents.length === 0) return;
       const count = receiverCount(parts.memory().mode === "short", nara.random.fraction());
       const names = shuffled(reachableNeighbours(nara, parts.neighbours), nara.random).map(
@@ -136,7 +152,7 @@ export function createGossip(parts: GossipParts): Gossip {
         .filter((name) => isTrustedTier(nara.trust.tierOf(name)))
         .slice(0, trustedCount);
       const receivers = [...new Set([...trusted, ...names])].slice(0, count);
-      await Promise.all(receivers.map((name) => exchangeZine(name, contents)));
+      await Promise.all(receivers.map((name) => exchangeZine(name, zineContents(name, contents))));
     };
 
     return {

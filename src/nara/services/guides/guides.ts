@@ -1,19 +1,27 @@
 /**
  * Asks the guides of this nara about all naras that they know: their keys and lives, and whom they trust. Guides
  * are the residents of its server (docs/explanation/trust-and-life.md).
+ *
+ * Most of those naras have left long ago, and their lives do not change. So only one guide is asked for all of
+ * them, and only once. All other questions are about those that were seen lately.
  */
+
 import type { Guide } from "../../base/mesh-transport.ts";
+import { msOf } from "../../base/nanoseconds.ts";
 import { accept } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { shuffled } from "../../base/shuffled.ts";
 import { acquaintancesAnswer } from "../../mesh/endpoints/acquaintances.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
 import { type Acquaintance, medianEntries, pinAcquaintance } from "../../trust/acquaintances.ts";
+import { checkNewNames } from "./taken-names.ts";
 
 export interface Guides {
   readonly service: Service;
   /** Asks soon, and then more and more rarely again. To be called when this nara has missed messages. */
   askAgain(): void;
+  /** False until the relay has said to whom the name belongs (taken-names.ts). */
+  isChecked(name: string): boolean;
 }
 
 /** By then, the guides have received the hey_there, so they know the key of this nara. */
@@ -27,6 +35,8 @@ const pauseMs = { first: 30_000, longest: 600_000 };
 const askedGuides = 3;
 /** Names in one question. More may not fit into its query (mesh/wire/requests.ts). */
 const namesAskedFirst = 10;
+/** A life still changes for some minutes after its last evidence, and clocks differ. */
+const seenLatelyMs = 1_800_000;
 /** Observers that have met a nara at about the same time differ by less. */
 const sameStartWithinMs = 60_000;
 
@@ -59,6 +69,9 @@ export function createGuides(): Guides {
 
     /** The names in the last answers; undefined before the first. */
     let listed: ReadonlySet<string> | undefined;
+
+    /** When the last question was sent whose answer left out nothing new, Unix ms; undefined before it. */
+    let informedAtMs: number | undefined;
 
     /** Some of the naras that are online, and that the last answers have left out. */
     const queryForUnlisted = (): string => {
@@ -93,7 +106,15 @@ export function createGuides(): Guides {
     const askSome = async (): Promise<void> => {
       const asked = shuffled(others(), nara.random).slice(0, askedGuides);
       const query = queryForUnlisted();
-      const answers = await Promise.all(asked.map((guide) => ask(guide, query)));
+      const nowMs = msOf(nara.clock.nowNs());
+      const since = `since=${Math.min(informedAtMs ?? nowMs, nowMs) - seenLatelyMs}`;
+      const lately = query === "" ? since : `${query}&${since}`;
+      const answers = await Promise.all(
+        asked.map((guide, at) =>
+          ask(guide, at === 0 && informedAtMs === undefined ? query : lately),
+        ),
+      );
+      if (answers[0]?.length) informedAtMs = nowMs;
       const entries = medianEntries(answers.flat());
       if (entries.length === 0) return;
       listed = new Set(entries.map(({ name }) => name));
@@ -118,14 +139,17 @@ export function createGuides(): Guides {
       if (cancelQuestion !== undefined) askAfter();
     });
 
+    let unchecked: ReadonlySet<string> | undefined;
     return {
+      isChecked: (name: string) => !unchecked?.has(name),
       askAgain: () => askAfter(0),
       start() {
         askAfter();
+        unchecked = checkNewNames(nara, (name) => listed?.has(name) === true);
         return accept(undefined);
       },
       stop: stopListening,
     };
   });
-  return { service: guides, ...forward(guides, "askAgain") };
+  return { service: guides, ...forward(guides, "askAgain", "isChecked") };
 }

@@ -2,7 +2,7 @@
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import { jobs } from "../recovery/jobs.ts";
+import { jobs, latestFromGuide } from "../recovery/jobs.ts";
 import { answeringPeers, pull } from "../recovery/pull.ts";
 
 /** Naras whose keys are requested at once. */
@@ -22,7 +22,8 @@ export async function fetchPast(nara: ServiceContext, names: readonly string[]):
   const answering = answeringPeers(
     await pull(nara, jobs.cloutOf(nara.me.name, 0n), names, { select }),
   );
-  await pull(nara, jobs.cloutOfAll(), answering, { select });
+  const ofAll = nara.trust.isGuided() ? latestFromGuide(jobs.cloutOfAll()) : jobs.cloutOfAll();
+  await pull(nara, ofAll, answering, { select });
   return answering.length > 0;
 }
 

@@ -15,6 +15,7 @@
  * | howdy | up to 6 s after a hey_there of another nara, or up to 26 s if messages arrive late, unless enough others answer |
  * | newspaper | every 30 to 300 s, depending on chattiness; within seconds if others lack its nickname |
  * | social event as evidence | about every 125 s |
+ * | echo, to itself | every 10 s while an online neighbour has been silent for three minutes |
  * | chau | when the nara stops |
  *
  * Sources: docs/reference/protocol/presence-and-life.md §2, §3, §5; docs/reference/differences.md, Presence.
@@ -38,7 +39,7 @@ import { createNeighbourhood } from "./neighbourhood.ts";
 import { createNewspaperMemory } from "./newspaper.ts";
 import { createOwnState, type OwnFacts, type OwnState } from "./own-state.ts";
 import { createReporter } from "./reporter.ts";
-import { createSilenceCheck, patienceMsFor } from "./silence.ts";
+import { checkOwnListening, createSilenceCheck, patienceMsFor } from "./silence.ts";
 import type { PresenceListener, PresenceState } from "./state.ts";
 
 export interface PresenceParts extends OwnFacts {
@@ -171,6 +172,7 @@ export function createPresence(parts: PresenceParts): Presence {
     const updateLives = (): void => {
       lives.update();
       neighbourhood.refresh();
+      checkOwnListening(state);
       if (parts.manners().readOnly) return;
       reporter.note(me.name);
       reporter.report();

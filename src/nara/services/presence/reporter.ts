@@ -67,7 +67,7 @@ export function createReporter(nara: ServiceContext): Reporter {
     recent: () => signed.map(({ event }) => event),
     report() {
       signed = signed.filter(({ atNs }) => atNs > clock.nowNs() - zineSpanNs);
-      const isGuided = mesh.guides().length > 0 && !isGuide();
+      const isGuided = trust.isGuided();
       const isInformed =
         mesh.address() !== "" && !isGuided && listening.listenedForMs() >= informedAfterMs;
       if (isInformed && !wasInformed) lives.names().forEach(note);

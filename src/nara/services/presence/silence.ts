@@ -24,6 +24,8 @@ const patienceMs = {
 /** A chau that is fetched after this silence still counts as evidence. */
 const callAfterMs = 240_000;
 const callAgainAfterMs = 45_000;
+/** Usual pauses between evidence are shorter, so that echoes are rare. */
+const echoAfterMs = 180_000;
 /** Invented naras that fall silent must not cause much traffic. */
 const perMinute = { calls: 60, questions: 6 };
 
@@ -35,6 +37,13 @@ export function patienceMsFor(
   if (gossipsOnly || neighbourhood.get(name)?.status.transportMode === "gossip")
     return patienceMs.gossipOnly;
   return canCall(nara, name) ? patienceMs.callable : patienceMs.uncallable;
+}
+
+/** A silence may be the fault of this nara. So it tests its own listening while a neighbour may become MISSING. */
+export function checkOwnListening({ nara, neighbourhood }: PresenceState): void {
+  const silentSinceS = (msOf(nara.clock.nowNs()) - echoAfterMs) / 1000;
+  if (neighbourhood.all().some((one) => isOnline(one) && one.life.lastSeenS < silentSinceS))
+    nara.sendEcho();
 }
 
 /**

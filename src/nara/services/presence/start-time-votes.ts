@@ -12,7 +12,7 @@ export interface StartTimeVote {
   readonly weightS: number;
 }
 
-interface Cluster {
+interface VoteCluster {
   readonly values: number[];
   weightS: number;
 }
@@ -28,7 +28,7 @@ const clusterWidthS = 60;
  * @returns Unix seconds; undefined if there are no votes
  */
 export function startTimeConsensus(votes: readonly StartTimeVote[]): number | undefined {
-  const clusters: Cluster[] = [];
+  const clusters: VoteCluster[] = [];
   for (const vote of [...votes].sort((a, b) => a.startTimeS - b.startTimeS)) {
     const last = clusters.at(-1);
     if (last !== undefined && vote.startTimeS - (last.values[0] ?? 0) <= clusterWidthS) {

@@ -4,6 +4,7 @@
  */
 import { eventKinds } from "../../events/event-kinds.ts";
 import type { MemoryMode } from "../../identity/memory-mode.ts";
+import { withoutEvidence } from "../../sync/event-filter.ts";
 import type { PullBudget, PullJob } from "./pull.ts";
 
 /** How much a nara fetches after its start. */
@@ -32,6 +33,9 @@ export function bootSizesOf(mode: MemoryMode, capacity: number): BootSizes {
 export const kindsFetchedAfterSleep = Object.values(eventKinds)
   .filter(({ isFetchedAfterSleep }) => isFetchedAfterSleep)
   .map(({ kind }) => kind);
+
+/** The kinds of what naras did to each other. */
+const deeds = ["social", withoutEvidence];
 
 /** One request to each peer, all at the same time. */
 const atOnce = (peers: number): PullBudget => ({
@@ -67,7 +71,7 @@ export const jobs = {
   }),
   /** After a sleep. Few naras know of a tease, so more of them are asked. */
   teases: (subjects: readonly string[], sinceNs: bigint) => ({
-    query: { mode: "latest", size: 50 * subjects.length, kinds: ["social"], subjects, sinceNs },
+    query: { mode: "latest", size: 50 * subjects.length, kinds: deeds, subjects, sinceNs },
     budget: atOnce(5),
   }),
 
@@ -92,12 +96,31 @@ export const jobs = {
 
   /** For the own clout. Each neighbour makes its own report of a postcard or a goodbye, so many are asked. */
   cloutOf: (subject: string, sinceNs: bigint) => ({
-    query: { mode: "latest", size: 1000, kinds: ["social"], subjects: [subject], sinceNs },
+    query: { mode: "latest", size: 1000, kinds: deeds, subjects: [subject], sinceNs },
     budget: atOnce(12),
   }),
   /** For the own place on the ladder. */
   cloutOfAll: () => ({
-    query: { mode: "latest", size: 1000, kinds: ["social"] },
+    query: { mode: "latest", size: 1000, kinds: deeds },
     budget: atOnce(2),
   }),
 } as const satisfies Record<string, (...args: never[]) => PullJob>;
+
+/** About 200 KB. */
+const maxEventsFromGuide = 500;
+
+/** Guides know nearly the same, so one is enough. The next peer is only asked if it fails. */
+export const fromOnePeer = ({ query, budget }: PullJob): PullJob => ({
+  query,
+  budget: { ...budget, peers: 1, spares: 10, parallel: 1 },
+});
+
+/**
+ * What a nara with guides makes of a job that is about others. They tell it all lives and keys, so it needs no
+ * history. It fetches the latest events for its person to see, and these do not grow with the age of the village.
+ */
+export const latestFromGuide = ({ query, budget }: PullJob): PullJob =>
+  fromOnePeer({
+    query: { ...query, mode: "latest", size: Math.min(query.size, maxEventsFromGuide) },
+    budget,
+  });

@@ -10,6 +10,9 @@
  * | recovered | | never |
  *
  * In each state, a nara also catches up after a sleep, and syncs in the background every half an hour.
+ *
+ * A nara with guides pulls no samples and no history, and does not sync in the background. It asks one guide for
+ * the latest events.
  */
 import { accept } from "../../base/outcome.ts";
 import { shuffled } from "../../base/shuffled.ts";
@@ -19,7 +22,7 @@ import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { type Neighbours, reachableNeighbours } from "../../neighbours/reachable.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
 import { zineSpanNs } from "../../sync/zine.ts";
-import { bootSizesOf, jobs } from "./jobs.ts";
+import { bootSizesOf, fromOnePeer, jobs, latestFromGuide } from "./jobs.ts";
 import {
   answeringPeers,
   type Pulled,
@@ -103,6 +106,12 @@ export function createRecovery(parts: RecoveryParts): Recovery {
         .map(({ name }) => name);
     };
 
+    const onlineNames = (): readonly string[] =>
+      parts.neighbours
+        .neighbours()
+        .filter(isOnline)
+        .map(({ name }) => name);
+
     const inRandomOrder = (neighbours: readonly Neighbour[]): readonly string[] =>
       shuffled(neighbours, random).map(({ name }) => name);
 
@@ -141,10 +150,7 @@ export function createRecovery(parts: RecoveryParts): Recovery {
 
     /** @returns whether it has asked anybody */
     const askOnPlaza = (): boolean => {
-      const online = parts.neighbours
-        .neighbours()
-        .filter(isOnline)
-        .map(({ name }) => name);
+      const online = onlineNames();
       const max = parts.memory().mode === "short" ? askedOnPlaza.short : askedOnPlaza.long;
       return parts.askOnPlaza(online.slice(0, max), [...online, me.name]) > 0;
     };
@@ -167,7 +173,8 @@ export function createRecovery(parts: RecoveryParts): Recovery {
     /** @returns whether all could be verified. That needs ids, which arrive with newspapers and from guides */
     const fetchCheckpoints = async (): Promise<boolean> => {
       let knowsAllIds = true;
-      await runUntilAnswered(jobs.checkpoints(), {
+      const job = nara.trust.isGuided() ? fromOnePeer(jobs.checkpoints()) : jobs.checkpoints();
+      await runUntilAnswered(job, {
         onTaken(taken, peer) {
           if (unknownIdReasons.some((reason) => taken.dropped.has(reason))) knowsAllIds = false;
           count(taken, peer);
@@ -176,12 +183,22 @@ export function createRecovery(parts: RecoveryParts): Recovery {
       return knowsAllIds;
     };
 
-    const recover = async (): Promise<void> => {
-      await search();
-      enter("fetching");
+    const fetchLatest = async (): Promise<void> => {
+      // The greetings have the addresses of the neighbours, and the social events their clout.
+      for (const job of [jobs.greetings(onlineNames()), jobs.recent(), jobs.cloutOfAll()])
+        await runUntilAnswered(latestFromGuide(job), { onTaken: count });
+    };
+
+    const fetchHistory = async (): Promise<void> => {
       const hooks = { onTaken: count, isEnough: () => eventCount >= sizes().wanted };
       const sampled = await runUntilAnswered(jobs.samples(sizes()), hooks);
       await runUntilAnswered(jobs.history(sizes()), hooks, () => peersWith(sampled, "partial"));
+    };
+
+    const recover = async (): Promise<void> => {
+      await search();
+      enter("fetching");
+      await (nara.trust.isGuided() ? fetchLatest() : fetchHistory());
       let knowsAllIds = await fetchCheckpoints();
       enter("recovered");
       nara.log.info(`remembers ${eventCount} events from ${sources.size} neighbours`);
@@ -201,10 +218,12 @@ export function createRecovery(parts: RecoveryParts): Recovery {
       const hooks = { isEnough: () => gap !== thisGap };
       await untilCallable();
       const askedForTeases = bestInformed().slice(0, jobs.teases([], 0n).budget.peers);
+      const aboutOthers = [jobs.teases(askedForTeases, sinceNs), jobs.missed(sizes(), sinceNs)];
       await Promise.all([
         runUntilAnswered(jobs.teases([me.name], sinceNs), hooks),
-        runUntilAnswered(jobs.teases(askedForTeases, sinceNs), hooks),
-        runUntilAnswered(jobs.missed(sizes(), sinceNs), hooks),
+        ...aboutOthers.map((job) =>
+          runUntilAnswered(nara.trust.isGuided() ? latestFromGuide(job) : job, hooks),
+        ),
       ]);
       if (gap === thisGap) gap = undefined;
     };
@@ -216,7 +235,7 @@ export function createRecovery(parts: RecoveryParts): Recovery {
 
     /** Asks one or two neighbours with a long memory. */
     const syncInBackground = async (): Promise<void> => {
-      if (!parts.memory().backgroundSync) return;
+      if (!parts.memory().backgroundSync || nara.trust.isGuided()) return;
       const withLongMemory = callable().filter(({ status }) => status.memoryMode !== "short");
       const peers = inRandomOrder(withLongMemory).slice(0, random.fraction() < 0.5 ? 1 : 2);
       const sinceNs = nara.clock.nowNs() - background.spanNs;

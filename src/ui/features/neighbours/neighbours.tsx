@@ -5,6 +5,7 @@ import { hasWords } from "../../../nara/codec/written-text.ts";
 import type { NeighbourView } from "../../../nara/view/view.ts";
 import type { CreatureLooks } from "../../../shared/creature/drawing.ts";
 import { askNara } from "../../base/ask-nara.ts";
+import { friendWithName } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature/creature.tsx";
@@ -117,12 +118,16 @@ const Section = (props: {
 
 const Cards = (props: { readonly neighbours: readonly NeighbourView[] }) => {
   const { view } = usePage().client;
+  const texts = useTexts("neighbours");
   return (
     <ul class="neighbour-cards" ref={keepFocus(() => props.neighbours)}>
       <Rows each={props.neighbours}>
         {(one) => (
           <Card looks={one} isAwake={shownOnline(one, view) === "ONLINE"}>
             <OnlineStatus online={shownOnline(one, view)} />
+            <Show when={friendWithName(view.friends, one.name)?.elsewhere}>
+              <small class="soft">{texts.elsewhere}</small>
+            </Show>
           </Card>
         )}
       </Rows>

@@ -46,6 +46,9 @@ const Plaza = () => {
       <p data-plaza={client.view.plaza.state}>
         <code translate="no">{client.view.plaza.address}</code> · {state()}
       </p>
+      <Show when={client.view.mesh.village > 1}>
+        <p>{texts.village(client.view.mesh.village)}</p>
+      </Show>
       <form onSubmit={submit}>
         <TextField label={texts.another} hint={texts.addressHint} value={url()} onInput={setUrl}>
           <button type="submit">{texts.connect}</button>

@@ -5,7 +5,7 @@ import type { PageContext } from "../../../base/page-context.ts";
 import { addressOfFrame } from "../../../components/embed-line.ts";
 
 interface FoundNara
-  extends Pick<EmbeddedNara, "name" | "id" | "aura" | "personality" | "isOnline"> {
+  extends Pick<EmbeddedNara, "name" | "id" | "aura" | "personality" | "isOnline" | "village"> {
   /** The end of the last visit, if only that one knows the nara. */
   readonly seenAtMs?: number | undefined;
 }

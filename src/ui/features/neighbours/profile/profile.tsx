@@ -62,6 +62,13 @@ export const Profile = (props: { readonly name: string }) => {
     if (one !== undefined) return shownOnline(one, view) === "ONLINE";
     return isMe() || (found()?.isOnline === true && found()?.seenAtMs === undefined);
   };
+  /** My nara knows its own village only after it has got an address. */
+  const livesElsewhere = (): boolean => {
+    const other = found();
+    if (neighbour() !== undefined || other === undefined) return Boolean(friend()?.elsewhere);
+    const { address, village } = view.mesh;
+    return other.seenAtMs === undefined && address !== "" && (other.village ?? 1) !== village;
+  };
   /** "all abuzz, copies bob's style". */
   const mood = (): string => {
     const { buzz = 0, trend = "" } = neighbour() ?? {};
@@ -96,14 +103,24 @@ export const Profile = (props: { readonly name: string }) => {
               <>
                 <p class="soft">
                   <OnlineStatus online={shownOnline(one(), view)} />
-                  <Show when={isAwake() && !lacksLooks()}>
+                  <Show when={isAwake() && !lacksLooks() && !livesElsewhere()}>
                     {" · "}
                     <NamesIn text={mood()} />
                   </Show>
                 </p>
-                <p class="help">{kindInWords()}</p>
+                <p class="help">
+                  {kindInWords()} {livesElsewhere() && texts.livesElsewhere}
+                </p>
               </>
             )}
+          </Match>
+          <Match when={livesElsewhere()}>
+            <p class="soft">
+              <OnlineStatus online={isAwake() ? "ONLINE" : "OFFLINE"} />
+            </p>
+            <p class="help">
+              {texts.livesElsewhere} {texts.onlyFriendsCross}
+            </p>
           </Match>
         </Switch>
       </div>

@@ -9,6 +9,7 @@ import { createPageInSight } from "../../../base/page-in-sight.ts";
 import { Face } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
 import { Rows } from "../../../components/part.tsx";
+import { isCutOff } from "../../../components/shown-online.ts";
 import { Time } from "../../../components/time.tsx";
 import { LetterForm } from "./letter-form.tsx";
 import { whereaboutsOf } from "./letter-state.ts";
@@ -72,6 +73,15 @@ const Letters = (props: { readonly friend: FriendView }) => {
 
   return (
     <>
+      <Show when={props.friend.elsewhere}>
+        {(state) => (
+          <p class="help">
+            {texts.elsewhere[isCutOff(client.view) ? "unknown" : state()](
+              names.shownName(props.friend.name),
+            )}
+          </p>
+        )}
+      </Show>
       <Show when={history.trouble()}>{(trouble) => <p class="notice">{trouble()}</p>}</Show>
       <Show when={props.friend.lastLetter === null}>
         <p class="story-line">{texts.noLetters(names.shownName(props.friend.name))}</p>

@@ -55,7 +55,11 @@ describe.for([
       const life = lives.lifeOf(name);
       const reports = reportsAbout(name, received());
       const uptimeS = uptimeAt(reportedUptime(reports), msOf(network.clock.nowNs())) / 1000;
-      expect(Math.abs(uptimeS - life.totalUptimeS), `uptime of ${name}`).toBeLessThan(toleranceS);
+      // Each resident has had its own last contact before a crash, and any of them may report first.
+      const errorsS = network.residents.map(({ nara }) =>
+        Math.abs(uptimeS - nara.runtime.lives.lifeOf(name).totalUptimeS),
+      );
+      expect(Math.min(...errorsS), `uptime of ${name}`).toBeLessThan(toleranceS);
       const startErrorS = Math.abs(reportedStartS(reports) - life.startTimeS);
       expect(startErrorS, `start of ${name}`).toBeLessThan(toleranceS);
       expect(reportedRestarts(reports).restarts, `restarts of ${name}`).toBe(life.restarts);

@@ -1,4 +1,4 @@
-/** The residents of one village. New ones replace them before they remember too much. */
+/** The residents of the village of a website. New ones replace them before they remember too much. */
 
 import type { Plaza } from "../../nara/base/ports.ts";
 import { createIdentity, type Identity, mintIdentity } from "../../nara/identity/identity.ts";
@@ -7,23 +7,22 @@ import { type MemoryProfile, memoryProfile } from "../../nara/identity/memory-mo
 import { villageResidentName } from "../../nara/identity/names.ts";
 import { bindSoul } from "../../nara/identity/soul.ts";
 import { limits } from "../base/limits.ts";
+import type { VillageResidents } from "../plaza/villages.ts";
 import { type Residents, type ResidentsParts, startResidents } from "./residents.ts";
 
-/** The residents of a village only need to know who is there. */
-export const villageMemory: MemoryProfile = {
+/** They only need to know who is there. */
+export const websiteMemory: MemoryProfile = {
   ...memoryProfile("custom"),
   maxEvents: minMemoryEvents,
 };
 
-/** Enough for the first reader to have company. */
-const residentCount = 2;
 /** Each message counts more than its length, because of the records that it causes. */
 const bytesPerMessage = 2 * 1024;
 
-export function startVillageResidents(
+export function startWebsiteResidents(
   parts: Pick<ResidentsParts, "clock" | "random" | "crypto" | "log" | "create">,
   plaza: Plaza,
-): Pick<Residents, "stop"> {
+): VillageResidents {
   /** Undefined after the stop. */
   let present: Residents | undefined;
   let previousStopped: Promise<unknown> | undefined;
@@ -32,13 +31,13 @@ export function startVillageResidents(
     let heardBytes = 0;
     const residents = startResidents({
       ...parts,
-      identities: Array.from({ length: residentCount }, () =>
+      identities: Array.from({ length: limits.website.residents }, () =>
         mintVillageResident(parts.random.bytes(32)),
       ),
       guides: [],
       plaza: withListener(plaza, (bytes) => {
         heardBytes += bytes + bytesPerMessage;
-        if (heardBytes < limits.village.heardBytes || present !== residents) return;
+        if (heardBytes < limits.website.heardBytes || present !== residents) return;
         present = start();
         previousStopped = Promise.all([previousStopped, residents.stop()]).then(() => {});
       }),
@@ -48,6 +47,8 @@ export function startVillageResidents(
 
   present = start();
   return {
+    joined: present.allJoined,
+    // Those of another server have other souls, so these always say chau.
     async stop() {
       const last = present;
       present = undefined;

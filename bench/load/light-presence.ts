@@ -1,0 +1,153 @@
+/** What a light client says on the plaza, at the times of services/presence/announcer.ts and howdy-sender.ts. */
+import type { Cancel } from "../../src/nara/base/ports.ts";
+import { encodeBase64 } from "../../src/nara/codec/base64.ts";
+import { utf8 } from "../../src/nara/codec/utf8.ts";
+import { chauPayload } from "../../src/nara/events/chau.ts";
+import { eventKinds } from "../../src/nara/events/event-kinds.ts";
+import { heyTherePayload } from "../../src/nara/events/hey-there.ts";
+import { evidencePayload } from "../../src/nara/events/social.ts";
+import {
+  encodeSyncEvent,
+  kindOf,
+  newSyncEvent,
+  type SyncEvent,
+} from "../../src/nara/events/sync-event.ts";
+import { auraOf } from "../../src/nara/identity/aura.ts";
+import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
+import { newspaperIntervalS } from "../../src/nara/neighbours/chattiness.ts";
+import { evidenceDelayMs } from "../../src/nara/neighbours/evidence.ts";
+import { lifeRecordOf } from "../../src/nara/neighbours/life-record.ts";
+import { type NaraStatus, zeroStatus } from "../../src/nara/neighbours/status.ts";
+import { peerTopic } from "../../src/nara/runtime/peer-topic.ts";
+import {
+  createPlazaConnection,
+  type PlazaConnection,
+} from "../../src/nara/runtime/plaza-connection.ts";
+import {
+  chooseNeighbours,
+  encodeHowdy,
+  howdyText,
+  howdyTopic,
+} from "../../src/nara/services/presence/howdy.ts";
+import { drawTurn, enoughHowdys } from "../../src/nara/services/presence/howdy-turn.ts";
+import {
+  encodeNewspaper,
+  newspaperFilter,
+  newspaperStatusText,
+  newspaperTopic,
+} from "../../src/nara/services/presence/newspaper.ts";
+import { chattinessOf, type LightNara, othersOf, signedBy } from "./light-nara.ts";
+import type { LightGreeting, LightListener, LightNeighbour } from "./light-village.ts";
+
+const eventFilters = Object.values(eventKinds).flatMap(({ plaza }) => plaza?.filter ?? []);
+
+export function startLightPresence(nara: LightNara): PlazaConnection {
+  const { me, clock, random, mesh, village } = nara;
+  let hasGreeted = false;
+  let cancelEvidence: Cancel = () => {};
+
+  const sign = (text: string): string => encodeBase64(me.keyPair.sign(utf8(text)));
+  const publish = (topic: string, text: string) => plaza.publish(topic, utf8(text), 0);
+  const publishEvent = (event: SyncEvent) =>
+    publish(kindOf(event).plaza?.filter ?? "", encodeSyncEvent(signedBy(nara, event)));
+
+  const planEvidence = (delayMs = evidenceDelayMs(random.fraction())): void => {
+    cancelEvidence();
+    cancelEvidence = nara.after(delayMs, sendEvidence);
+  };
+  const sendEvidence = (): void => {
+    publishEvent(newSyncEvent("social", clock.nowNs(), evidencePayload(me.name)));
+    planEvidence();
+  };
+  const leaveChau = (): void => {
+    const chau = newSyncEvent("chau", clock.nowNs() + 25_000_000_000n, chauPayload(me));
+    if (hasGreeted) mesh.leaveChau?.(encodeSyncEvent(signedBy(nara, chau)));
+  };
+  const publishNewspaper = (): void => {
+    const statusText = newspaperStatusText(statusOf(nara));
+    const signature = sign(statusText);
+    publish(newspaperTopic(me.name), encodeNewspaper({ from: me.name, statusText, signature }));
+  };
+  const sendHeyThere = (): void => {
+    const payload = heyTherePayload({ ...me, meshIp: mesh.address() });
+    publishEvent(newSyncEvent("hey-there", clock.nowNs(), payload));
+    if (hasGreeted) return;
+    hasGreeted = true;
+    planEvidence(35_000);
+    leaveChau();
+    nara.every(() => 15_000, leaveChau);
+    nara.after(1000, () => {
+      publishNewspaper();
+      nara.every(() => 1000 * newspaperIntervalS(chattinessOf(nara)), publishNewspaper);
+    });
+  };
+
+  const sendHowdy = ({ target, answeredBy, mentioned }: LightGreeting): void => {
+    const known = othersOf(nara).map((one) => ({ ...one, life: lifeOf(one) }));
+    const choice = { myName: me.name, target, mentioned, shortMemory: true };
+    const neighbours = chooseNeighbours(known, choice);
+    for (const { name } of neighbours) mentioned.add(name);
+    const head = { from: me.name, to: target, seq: answeredBy.add(me.name).size };
+    const you = lifeOf(village().neighbours.get(target));
+    const signature = sign(howdyText(head));
+    publish(howdyTopic, encodeHowdy({ ...head, you, neighbours, me: statusOf(nara), signature }));
+  };
+  const listener: LightListener = {
+    onGreeting(greeting) {
+      if (greeting.target === me.name) return;
+      const turn = drawTurn({ onlineCount: village().neighbours.size, ageMs: 0 }, random);
+      const enough = Math.min(turn.enough, enoughHowdys);
+      nara.after(turn.delayMs, () => {
+        if (hasGreeted && greeting.answeredBy.size < enough) sendHowdy(greeting);
+      });
+    },
+  };
+
+  const plaza = createPlazaConnection({
+    ...nara,
+    clientId: me.name,
+    filters: [...eventFilters, howdyTopic, newspaperFilter, peerTopic(me.name)],
+    onFrame: (frame) => village().hear(listener, frame),
+    onOpen() {
+      village().listeners.add(listener);
+      if (hasGreeted) for (const delayMs of [0, 1500]) nara.after(delayMs, sendEvidence);
+      const leastMs = hasGreeted ? 3000 : 0;
+      nara.after(leastMs + random.fraction() * (5000 - leastMs), sendHeyThere);
+    },
+    onState: () => village().listeners.delete(listener),
+    onSubscribeRefused: (filter) => console.error(`The plaza refuses ${filter}.`),
+  });
+  mesh.onChange(leaveChau);
+  plaza.start();
+  return plaza;
+}
+
+const lifeOf = (neighbour: LightNeighbour | undefined) => {
+  const sinceS = neighbour?.sinceS ?? 0;
+  const lastSeenS = Math.floor(Date.now() / 1000);
+  return lifeRecordOf({ online: "ONLINE", startTimeS: sinceS, lastRestartS: sinceS, lastSeenS });
+};
+
+function statusOf(nara: LightNara): NaraStatus {
+  const { me, mesh, random } = nara;
+  const { ledger } = nara.village();
+  const { mode, budgetMb, maxEvents } = memoryProfile("short");
+  const uptimeS = nara.uptimeS();
+  return {
+    ...zeroStatus,
+    ...{ id: me.id, publicKey: me.publicKey, personality: me.personality, version: "0.2.0" },
+    ...{ licensePlate: "🍧", flair: "🔮🌸👶", aura: auraOf({ ...me, uptimeS }) },
+    ...{ meshEnabled: true, meshIp: mesh.address(), transportMode: "hybrid" },
+    ...{ memoryMode: mode, memoryBudgetMb: budgetMb, memoryMaxEvents: maxEvents },
+    hostStats: { ...zeroStatus.hostStats, uptimeS },
+    chattiness: chattinessOf(nara),
+    coordinates: {
+      x: random.fraction(),
+      y: random.fraction(),
+      height: random.fraction(),
+      error: 1,
+    },
+    eventStoreTotal: ledger.count(),
+    eventStoreByKind: ledger.countsByKind(),
+  };
+}

@@ -1,0 +1,80 @@
+/**
+ * What all light clients of one village know. One of them reads the plaza for all, and nothing is verified. So they
+ * can send zines and answers of a real size, without the work of a real nara.
+ */
+import type { MeshHint } from "../../src/nara/base/mesh-transport.ts";
+import type { PlazaFrame } from "../../src/nara/base/ports.ts";
+import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
+import { decodeSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
+import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
+import { alreadyChecked } from "../../src/nara/ledger/checked-event.ts";
+import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
+import { howdyTopic, namesInHowdy } from "../../src/nara/services/presence/howdy.ts";
+import { createEventPrinter, type PrintEvent } from "../../src/nara/sync/event-printer.ts";
+
+export interface LightNeighbour extends MeshHint {
+  readonly id: string;
+  /** Unix seconds. */
+  readonly sinceS: number;
+}
+
+/** A hey_there, and the howdys that have answered it so far. */
+export interface LightGreeting {
+  readonly target: string;
+  readonly answeredBy: Set<string>;
+  readonly mentioned: Set<string>;
+}
+
+export interface LightListener {
+  onGreeting(greeting: LightGreeting): void;
+}
+
+export interface LightVillage {
+  readonly ledger: Ledger;
+  readonly printEvent: PrintEvent;
+  /** By name. */
+  readonly neighbours: Map<string, LightNeighbour>;
+  /** The clients whose plaza is open. */
+  readonly listeners: Set<LightListener>;
+  /** Discards the message, unless this is the first listener. */
+  hear(listener: LightListener, frame: PlazaFrame): void;
+  isFromPlaza(id: string): boolean;
+  remember(event: SyncEvent): void;
+}
+
+export function createLightVillage(): LightVillage {
+  const ledger = createLedger({ capacity: memoryProfile("short").maxEvents });
+  const neighbours = new Map<string, LightNeighbour>();
+  const listeners = new Set<LightListener>();
+  const greetings = new Map<string, LightGreeting>();
+  const idsFromPlaza = new Set<string>();
+  const remember = (event: SyncEvent): void => void ledger.add(alreadyChecked(event));
+
+  const hearEvent = (event: SyncEvent): void => {
+    idsFromPlaza.add(event.id);
+    remember(event);
+    if (event.kind !== "hey-there") return;
+    const { From: name, PublicKey: publicKey, MeshIP: meshIp, ID: id } = event.payload;
+    const sinceS = neighbours.get(name)?.sinceS ?? Math.floor(Date.now() / 1000);
+    neighbours.set(name, { name, publicKey, meshIp, id, sinceS });
+    const greeting = { target: name, answeredBy: new Set<string>(), mentioned: new Set<string>() };
+    greetings.set(name, greeting);
+    for (const listener of listeners) listener.onGreeting(greeting);
+  };
+
+  return {
+    ...{ ledger, neighbours, listeners, remember },
+    printEvent: createEventPrinter(1024 * 1024, (name) => neighbours.get(name)?.id ?? ""),
+    isFromPlaza: (id) => idsFromPlaza.has(id),
+    hear(listener, { topic, payload }) {
+      const [first] = listeners;
+      if (listener !== first || !topic.startsWith("nara/plaza/")) return;
+      if (topic === howdyTopic) {
+        const names = namesInHowdy(fromUtf8(payload));
+        return void (names && greetings.get(names.to)?.answeredBy.add(names.from));
+      }
+      const event = decodeSyncEvent(fromUtf8(payload));
+      if (event.ok) hearEvent(event.value);
+    },
+  };
+}

@@ -1,0 +1,68 @@
+# Two servers on three NATS nodes, with HTTPS (docs/how-to/more-than-one-server.md):
+#
+#     echo DOMAIN=nara.example > .env
+#     docker compose --file compose.cluster.yaml up --detach --build
+name: nara-tab-cluster
+
+x-nats: &nats
+  image: nats:2
+  restart: unless-stopped
+  # No port is published, so only the other containers can reach NATS.
+  entrypoint:
+    - /nats-server
+    - --jetstream
+    - --store_dir=/data
+    - --cluster_name=nara
+    - --cluster=nats://0.0.0.0:6222
+    - --routes=nats://nats-1:6222,nats://nats-2:6222,nats://nats-3:6222
+    - --http_port=8222
+
+x-server: &server
+  build: .
+  restart: unless-stopped
+  depends_on: [nats-1, nats-2, nats-3]
+  # The residents write their backups before another server takes them over.
+  stop_grace_period: 30s
+  environment:
+    NARA_TAB_NATS: nats://nats-1:4222,nats://nats-2:4222,nats://nats-3:4222
+    NARA_TAB_PUBLIC_URL: https://${DOMAIN:?set DOMAIN to the domain name of this machine}
+    # Docker chooses Caddy's address from a private network. Nobody else can reach the port.
+    NARA_TAB_TRUST_PROXY: private
+    NARA_TAB_METRICS: "on"
+
+services:
+  nats-1:
+    <<: *nats
+    command: [--name=nats-1]
+    volumes: ["nats-1:/data"]
+  nats-2:
+    <<: *nats
+    command: [--name=nats-2]
+    volumes: ["nats-2:/data"]
+  nats-3:
+    <<: *nats
+    command: [--name=nats-3]
+    volumes: ["nats-3:/data"]
+
+  server-1: *server
+  server-2: *server
+
+  caddy:
+    image: caddy:2
+    restart: unless-stopped
+    depends_on: [server-1, server-2]
+    ports:
+      - "80:80"
+      - "443:443"
+    environment:
+      DOMAIN: ${DOMAIN}
+      UPSTREAMS: server-1:8080 server-2:8080
+    volumes:
+      - ./deploy/cluster.Caddyfile:/etc/caddy/Caddyfile:ro
+      - certificates:/data
+
+volumes:
+  nats-1:
+  nats-2:
+  nats-3:
+  certificates:

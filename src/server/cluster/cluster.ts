@@ -1,0 +1,56 @@
+/** What a server shares with the others of its cluster (docs/explanation/server.md). A server alone has the same parts. */
+
+import type { Outcome } from "../../nara/base/outcome.ts";
+import { accept } from "../../nara/base/outcome.ts";
+import type { ServerContext } from "../base/context.ts";
+import { openStore } from "../store/data-folder.ts";
+import type { Store } from "../store/store.ts";
+import type { Bus } from "./bus.ts";
+import type { Leases } from "./leases.ts";
+import { createLeases, soleLeases } from "./leases.ts";
+import { createMemoryBus } from "./memory-bus.ts";
+import { createNatsBus } from "./nats-bus.ts";
+import { openNatsLink } from "./nats-link.ts";
+import { createNatsStore } from "./nats-store.ts";
+
+export interface Cluster {
+  readonly store: Store;
+  readonly bus: Bus;
+  readonly leases: Leases;
+  close(): Promise<void>;
+}
+
+export interface ClusterSettings {
+  /** Empty for a server alone. */
+  readonly nats: readonly string[];
+  /** For a server alone. Undefined keeps everything in memory. */
+  readonly dataDir: string | undefined;
+  readonly isDataDirNamed: boolean;
+}
+
+/** Refuses if NATS cannot be used, or if a folder that the operator has named cannot be used. */
+export async function openCluster(
+  context: ServerContext,
+  { nats, dataDir, isDataDirNamed }: ClusterSettings,
+): Promise<Outcome<Cluster>> {
+  if (nats.length === 0) {
+    const store = await openStore(context, dataDir, isDataDirNamed);
+    return store.ok ? accept(clusterOf(store.value, createMemoryBus(), soleLeases)) : store;
+  }
+  const link = await openNatsLink({ ...context, urls: nats });
+  if (!link.ok) return link;
+  const store = createNatsStore(link.value, context.log);
+  const bus = createNatsBus(link.value, context.log);
+  const cluster = clusterOf(store, bus, createLeases(context, store));
+  return accept({ ...cluster, close: () => cluster.close().then(link.value.close) });
+}
+
+const clusterOf = (store: Store, bus: Bus, leases: Leases): Cluster => ({
+  store,
+  bus,
+  leases,
+  async close() {
+    await bus.close();
+    await store.close();
+  },
+});

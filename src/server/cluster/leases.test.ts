@@ -1,0 +1,81 @@
+import { expect, test } from "vitest";
+import { createSystemRandom } from "../../adapters/random.ts";
+import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { limits } from "../base/limits.ts";
+import { createMemoryStore } from "../store/memory-store.ts";
+import type { Store } from "../store/store.ts";
+import { createLeases } from "./leases.ts";
+
+const { keptMs } = limits.store.leases;
+
+/** The writes of `here` can be held back on their way to the store. */
+function twoServers() {
+  const clock = createVirtualClock();
+  const store = createMemoryStore(clock);
+  let delay: Promise<void> | undefined;
+  const distant: Store = {
+    ...store,
+    table(spec) {
+      const table = store.table(spec);
+      return {
+        ...table,
+        create: (...all) => Promise.resolve(delay).then(() => table.create(...all)),
+        replace: (...all) => Promise.resolve(delay).then(() => table.replace(...all)),
+      };
+    },
+  };
+  const parts = { clock, random: createSystemRandom() };
+  const cutOffFor = (ms: number): void => {
+    delay = new Promise((resolve) => clock.after(ms, resolve));
+  };
+  return {
+    clock,
+    cutOffFor,
+    here: createLeases(parts, distant),
+    there: createLeases(parts, store),
+  };
+}
+
+test("one server gets a lease and keeps it, and the other gets it as soon as it is released", async () => {
+  const { clock, here, there } = twoServers();
+  const taken = await Promise.all([here.take("work"), there.take("work")]);
+  const [lease, ...others] = taken.filter((one) => one !== undefined);
+  expect(others).toEqual([]);
+  await clock.advance(10 * keptMs);
+  expect(lease?.isHeld()).toBe(true);
+  expect(await there.take("work")).toBeUndefined();
+  expect(await there.take("other work")).toBeDefined();
+  await lease?.release();
+  expect(lease?.isHeld()).toBe(false);
+  expect(await there.take("work")).toBeDefined();
+});
+
+test("a lease outlasts the election of a new leader of the store", async () => {
+  const { clock, cutOffFor, here } = twoServers();
+  const lease = await here.take("work");
+  cutOffFor(12_000);
+  await clock.advance(10 * keptMs);
+  expect(lease?.isHeld()).toBe(true);
+});
+
+test("a holder that is cut off gives up before the next one begins, and cannot harm it later", async () => {
+  const { clock, cutOffFor, here, there } = twoServers();
+  const lease = await here.take("work");
+  cutOffFor(2 * keptMs);
+  await clock.advance(keptMs - 3000);
+  expect([lease?.isHeld(), await there.take("work")]).toEqual([false, undefined]);
+  const releasing = lease?.release();
+  await clock.advance(3000);
+  const next = await there.take("work");
+  await Promise.all([releasing, clock.advance(2 * keptMs)]);
+  expect([lease?.isHeld(), next?.isHeld()]).toEqual([false, true]);
+  expect(await here.take("work")).toBeUndefined();
+});
+
+test("a lease that is granted too late is not used, and is free for others", async () => {
+  const { clock, cutOffFor, here, there } = twoServers();
+  cutOffFor(keptMs);
+  const [lease] = await Promise.all([here.take("work"), clock.advance(keptMs)]);
+  expect(lease).toBeUndefined();
+  expect(await there.take("work")).toBeDefined();
+});

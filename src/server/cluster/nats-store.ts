@@ -1,0 +1,260 @@
+/**
+ * The store of a cluster. Each table is the JetStream key-value bucket `nara-NAME`, whose stream has one message
+ * for each entry. It uses the stream directly, because the key-value client cannot limit the number of entries,
+ * repeat a write safely, or delete without leaving a marker.
+ *
+ * - Only the leader of a stream answers, so nothing that is read is old.
+ * - While there is no leader or no connection, an operation is repeated. It never takes silence for an absent entry.
+ */
+import { randomUUID } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import {
+  DiscardPolicy,
+  JetStreamApiError,
+  type JetStreamManager,
+  jetstreamManager,
+} from "@nats-io/jetstream";
+import { InvalidArgumentError, nanos } from "@nats-io/transport-node";
+import pLimit from "p-limit";
+import { errorMessage } from "../../nara/base/error-message.ts";
+import type { Log } from "../../nara/base/ports.ts";
+import { limits } from "../base/limits.ts";
+import { createKeyQueues } from "../store/key-queues.ts";
+import type { Store, Table, TableSpec, WriteResult } from "../store/store.ts";
+import { bookkeepingBytes, maxKeyBytes } from "../store/store.ts";
+import type { NatsLink } from "./nats-link.ts";
+
+/** From `errors.json` of nats-server. */
+const codes = {
+  noStream: [10059],
+  noMessage: [10043, 10057],
+  otherSequence: [10071, 10164],
+  notStored: [10077],
+  /** No leader, or the leader is too busy. */
+  later: [10008, 10009, 10158, 10167],
+};
+const attemptMs = 2000;
+const pauseMs = 250;
+/** The election of a leader takes up to 9 s, and may need a second round. */
+const troubleAfterMs = 20_000;
+/** For so long, NATS knows a write that is repeated by its id. */
+const repeatMs = 120_000;
+const operationsAtOnce = 32;
+
+export function createNatsStore(link: NatsLink, log: Log): Store {
+  const tables = new Map<string, ReturnType<typeof openTable>>();
+  let isClosed = false;
+  return {
+    table(spec) {
+      const table = tables.get(spec.name) ?? openTable(spec, link, log, () => isClosed);
+      tables.set(spec.name, table);
+      return table;
+    },
+    trouble: () => [link, ...tables.values()].map((one) => one.trouble()).find(Boolean) ?? "",
+    async close() {
+      isClosed = true;
+      await Promise.all([...tables.values()].map((table) => table.settled()));
+    },
+  };
+}
+
+function openTable(
+  spec: TableSpec,
+  link: NatsLink,
+  log: Log,
+  isClosed: () => boolean,
+): Table & Pick<Store, "trouble"> & { settled(): Promise<unknown> } {
+  const stream = `KV_nara-${spec.name}`;
+  const root = `$KV.nara-${spec.name}.`;
+  const { inOrder, settled } = createKeyQueues();
+  const inTurn = pLimit(operationsAtOnce);
+  let waitingBytes = 0;
+  let bucket: Promise<void> | undefined;
+  let failingSinceMs: number | undefined;
+  let trouble = "";
+
+  async function attempt<Result>(ask: (manager: JetStreamManager) => Promise<Result>) {
+    const nats = link.connection();
+    if (nats === undefined) throw new Error("there is no connection");
+    const manager = await jetstreamManager(nats, { checkAPI: false, timeout: attemptMs });
+    const replicas = nats.info?.cluster === undefined ? 1 : 3;
+    bucket ??= prepareBucket(manager, { ...spec, stream, root, replicas });
+    await bucket;
+    return ask(manager);
+  }
+
+  function noteFailure(error: unknown): void {
+    // The bucket may not exist yet, or NATS may have lost it.
+    bucket = undefined;
+    failingSinceMs ??= performance.now();
+    if (trouble !== "" || performance.now() - failingSinceMs < troubleAfterMs) return;
+    trouble = `NATS does not serve the table ${spec.name}: ${errorMessage(error)}`;
+    if (link.trouble() === "") log({ level: "warn", service: "store", text: trouble });
+  }
+
+  /** Repeats `ask` until it has a result. Undefined if it fails after the store was closed. */
+  const untilAnswered = <Result>(ask: (manager: JetStreamManager) => Promise<Result>) =>
+    inTurn(async () => {
+      do {
+        try {
+          const result = await attempt(ask);
+          if (trouble !== "")
+            log({
+              level: "warn",
+              service: "store",
+              text: `NATS serves the table ${spec.name} again`,
+            });
+          [failingSinceMs, trouble] = [undefined, ""];
+          return result;
+        } catch (error) {
+          noteFailure(error);
+          await sleep(pauseMs);
+        }
+      } while (!isClosed());
+      return undefined;
+    });
+
+  /** Undefined if the store is closed, or too much waits. */
+  async function admit<Result>(bytes: number, operation: () => Promise<Result>) {
+    if (isClosed() || waitingBytes > limits.server.backlogBytes) return undefined;
+    waitingBytes += bytes + bookkeepingBytes;
+    const result = await operation();
+    waitingBytes -= bytes + bookkeepingBytes;
+    return result;
+  }
+  const onKey = async <Result>(key: string, bytes: number, run: () => Promise<Result>) =>
+    Buffer.byteLength(key) > maxKeyBytes ? undefined : admit(bytes, () => inOrder(key, run));
+
+  const subjectOf = (key: string): string => root + tokensOf(key).join(".");
+  /** Null if the entry is absent. */
+  const read = (key: string) =>
+    untilAnswered(({ streams }) => streams.getMessage(stream, { last_by_subj: subjectOf(key) }));
+
+  /** @param lastSubjectSequence that of the entry which is replaced; 0 for none */
+  function publish(key: string, value: Uint8Array, lastSubjectSequence?: number) {
+    const expect = lastSubjectSequence === undefined ? {} : { lastSubjectSequence };
+    const msgID = randomUUID();
+    return untilAnswered((manager) =>
+      manager
+        .jetstream()
+        .publish(subjectOf(key), value, { msgID, expect, timeout: attemptMs })
+        .then(() => "stored" as const, resultOfRefusal),
+    );
+  }
+
+  async function replace(key: string, expected: Uint8Array, value: Uint8Array) {
+    for (;;) {
+      const entry = await read(key);
+      if (entry === undefined) return "failed";
+      if (entry === null || Buffer.compare(entry.data, expected) !== 0) return "exists";
+      const result = await publish(key, value, entry.seq);
+      // Another server may have written the same value again.
+      if (result !== "exists") return result;
+    }
+  }
+
+  async function remove(key: string) {
+    const entry = await read(key);
+    if (!entry) return false;
+    let attempts = 0;
+    return untilAnswered(({ streams }) => {
+      attempts += 1;
+      return streams.deleteMessage(stream, entry.seq, false).catch((error) => {
+        if (!hasCode(error, codes.noMessage)) throw error;
+        // An earlier attempt has probably removed it, and its answer was lost.
+        return attempts > 1;
+      });
+    });
+  }
+
+  async function list(prefix: string) {
+    await settled(prefix);
+    const filter = root + [...tokensOf(prefix).slice(0, -1), ">"].join(".");
+    return untilAnswered(async ({ streams }) => {
+      const { cluster, state } = await streams.info(stream, { subjects_filter: filter });
+      // Without a leader, any node answers this question with what it has.
+      if (cluster !== undefined && !cluster.leader) throw new Error("it has no leader");
+      const keys = Object.keys(state.subjects ?? {}).map((one) => keyOf(one.slice(root.length)));
+      return keys.filter((key) => key.startsWith(prefix));
+    });
+  }
+
+  async function write(
+    key: string,
+    value: Uint8Array,
+    store: (copy: Uint8Array) => Promise<WriteResult | undefined>,
+  ) {
+    const copy = new Uint8Array(value);
+    return (await onKey(key, copy.length, () => store(copy))) ?? "failed";
+  }
+
+  // A bucket with three replicas can only be created while three nodes run, so it does not wait for its first use.
+  if (!isClosed()) void untilAnswered(async () => {});
+  return {
+    async get(key) {
+      const entry = await onKey(key, 0, () => read(key));
+      return entry ? new Uint8Array(entry.data) : undefined;
+    },
+    put: (key, value) => write(key, value, (copy) => publish(key, copy)),
+    create: (key, value) => write(key, value, (copy) => publish(key, copy, 0)),
+    replace: (key, expected, value) => write(key, value, (copy) => replace(key, expected, copy)),
+    delete: async (key) => (await onKey(key, 0, () => remove(key))) ?? false,
+    list: async (prefix) => (await admit(0, () => list(prefix))) ?? [],
+    trouble: () => trouble,
+    settled,
+  };
+}
+
+interface BucketSpec extends TableSpec {
+  readonly stream: string;
+  readonly root: string;
+  readonly replicas: number;
+}
+
+/** Creates the bucket, or gives it the limits of this version. Several servers may do it at the same time. */
+async function prepareBucket({ streams }: JetStreamManager, spec: BucketSpec): Promise<void> {
+  const wanted = {
+    max_age: nanos(spec.keptMs),
+    max_msgs: spec.maxEntries,
+    duplicate_window: nanos(Math.min(repeatMs, spec.keptMs)),
+  };
+  const { config } = await streams.info(spec.stream).catch((error) => {
+    if (!hasCode(error, codes.noStream)) throw error;
+    return streams.add({
+      ...wanted,
+      name: spec.stream,
+      subjects: [`${spec.root}>`],
+      num_replicas: spec.replicas,
+      max_msgs_per_subject: 1,
+      discard: DiscardPolicy.New,
+      allow_rollup_hdrs: true,
+    });
+  });
+  if (config.max_age !== wanted.max_age || config.max_msgs !== wanted.max_msgs)
+    await streams.update(spec.stream, wanted);
+}
+
+/** @throws if the write may succeed later, or may have succeeded */
+function resultOfRefusal(error: unknown): WriteResult {
+  if (error instanceof InvalidArgumentError) return "failed";
+  if (!(error instanceof JetStreamApiError) || hasCode(error, codes.later)) throw error;
+  if (hasCode(error, codes.otherSequence)) return "exists";
+  const isFull = hasCode(error, codes.notStored) && error.message.includes("maximum messages");
+  return isFull ? "full" : "failed";
+}
+
+const hasCode = (error: unknown, wanted: readonly number[]): boolean =>
+  error instanceof JetStreamApiError && wanted.includes(error.code);
+
+/** A token ends after each space and slash, so that NATS can find the keys with such a prefix. None is empty. */
+const tokensOf = (key: string): readonly string[] =>
+  Array.from(
+    key.matchAll(/(?<=^|[ /])[^ /]*[ /]?/g),
+    ([part]) => `${Buffer.from(part).toString("base64url")}=`,
+  );
+
+const keyOf = (tokens: string): string =>
+  tokens
+    .split(".")
+    .map((token) => Buffer.from(token, "base64url").toString())
+    .join("");

@@ -1,0 +1,114 @@
+import { expect, test } from "vitest";
+import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
+import { createSystemRandom } from "../../adapters/random.ts";
+import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createMetrics } from "../base/metrics.ts";
+import { createCensus } from "../cluster/census.ts";
+import { createLeases } from "../cluster/leases.ts";
+import { createMemoryBus } from "../cluster/memory-bus.ts";
+import { watchBlocklist } from "../entry/blocklist.ts";
+import type { Source } from "../entry/source.ts";
+import { createMemoryStore } from "../store/memory-store.ts";
+import { openBridge } from "./bridge.ts";
+import type { VillageId } from "./village-id.ts";
+import { createVillages } from "./villages.ts";
+
+const source = { mayRequest: () => true, takePlace: () => () => {} } as unknown as Source;
+
+/** Servers of one cluster. `log` says where residents start and stop. */
+function createServers() {
+  const clock = createVirtualClock();
+  const [store, bus, log] = [createMemoryStore(clock), createMemoryBus(), [] as string[]];
+  const context = { clock, random: createSystemRandom(), crypto: createNobleCrypto() };
+  const start = (name: string, leases = createLeases(context, store)) => {
+    const villages = createVillages({
+      ...{ ...context, store, leases, websites: [] },
+      ...{
+        log() {},
+        warn() {},
+        metrics: createMetrics(),
+        blocklist: watchBlocklist(undefined, () => {}),
+      },
+      census: createCensus(clock, bus),
+      uplinkOf: (village) => openBridge(bus, village),
+      async startResidents(village) {
+        const note = (what: string) =>
+          void (village !== 1 && log.push(`${village} ${what} ${name}`));
+        note("starts at");
+        return {
+          joined: Promise.resolve(),
+          stop: async (isReplaced) => note(isReplaced ? "is lost at" : "stops at"),
+        };
+      },
+    });
+    villages.startHosting();
+    const seat = (village: VillageId) => {
+      const taken = villages.seat(village, source);
+      return taken.ok ? taken.value : expect.fail(taken.refusal);
+    };
+    return { villages, seat };
+  };
+  return { clock, log, start };
+}
+
+test.for([2, "blog.example"])(
+  "village %s has residents at one server while anybody is there, and then rests",
+  async (village) => {
+    const { clock, log, start } = createServers();
+    const [a, b] = [start("a"), start("b")];
+    const [alice, bob] = [a.seat(village), b.seat(village)];
+    alice.leave();
+    await clock.pass({ minutes: 5 });
+    expect(log).toEqual([`${village} starts at a`]);
+    bob.leave();
+    await clock.pass({ seconds: 70 });
+    expect(log).toEqual([`${village} starts at a`, `${village} stops at a`]);
+    expect([a, b].map(({ villages }) => villages.plazaOf(village))).toEqual([undefined, undefined]);
+  },
+);
+
+test("when a server stops, another one takes its residents over within seconds", async () => {
+  const { clock, log, start } = createServers();
+  const [a, b] = [start("a"), start("b")];
+  for (const { seat } of [a, b]) seat(2);
+  await clock.pass({ seconds: 1 });
+  await Promise.all([a.villages.stopHosting(), clock.pass({ seconds: 3 })]);
+  expect(log).toEqual(["2 starts at a", "2 stops at a", "2 starts at b"]);
+});
+
+test("a server with room takes over a village, however many of its villages run elsewhere", async () => {
+  const { clock, log, start } = createServers();
+  const [a, b, c] = [start("a"), start("b"), start("c")];
+  c.villages.hostAtMost(2);
+  for (const village of [2, 3, 4]) a.seat(village);
+  b.seat(5);
+  await clock.pass({ seconds: 1 });
+  for (const village of [2, 3, 4, 5]) c.seat(village);
+  await clock.pass({ seconds: 1 });
+  await Promise.all([b.villages.stopHosting(), clock.pass({ seconds: 3 })]);
+  expect(log.slice(-2)).toEqual(["5 stops at b", "5 starts at c"]);
+});
+
+test("residents whose lease is lost stop without a word", async () => {
+  const { clock, log, start } = createServers();
+  let isHeld = true;
+  const lease = { isHeld: () => isHeld, release: async () => {} };
+  start("a", { take: async () => (isHeld ? lease : undefined) }).seat(2);
+  await clock.pass({ seconds: 1 });
+  isHeld = false;
+  await clock.pass({ seconds: 10 });
+  expect(log).toEqual(["2 starts at a", "2 is lost at a"]);
+});
+
+test("a full server gives up an empty village for a new one, but never one with naras", async () => {
+  const { clock, log, start } = createServers();
+  const { villages, seat } = start("a");
+  villages.hostAtMost(2);
+  const alice = seat(2);
+  await clock.pass({ seconds: 1 });
+  expect(villages.seat(3, source)).toMatchObject({ refusal: expect.stringContaining("no room") });
+  alice.leave();
+  seat(3);
+  await clock.pass({ seconds: 1 });
+  expect(log).toEqual(["2 starts at a", "2 stops at a", "3 starts at a"]);
+});

@@ -1,0 +1,225 @@
+/** The residents of the server's own villages, with all that they do for the server and its visitors. */
+
+import { LRUCache } from "lru-cache";
+import { noMesh } from "../../adapters/no-mesh.ts";
+import { createListeners } from "../../nara/base/listeners.ts";
+import type { Guide } from "../../nara/base/mesh-transport.ts";
+import { maxGuides } from "../../nara/base/mesh-transport.ts";
+import type { Outcome } from "../../nara/base/outcome.ts";
+import { accept } from "../../nara/base/outcome.ts";
+import type { Cancel, Ports } from "../../nara/base/ports.ts";
+import { encodeBase64 } from "../../nara/codec/base64.ts";
+import type { Identity } from "../../nara/identity/identity.ts";
+import { isQuiet } from "../../nara/identity/manners.ts";
+import type { MemoryProfile } from "../../nara/identity/memory-mode.ts";
+import type { Acquaintance } from "../../nara/trust/acquaintances.ts";
+import type { WebApi } from "../../nara/web-api/web-api.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
+import type { ServerContext } from "../base/context.ts";
+import { limits } from "../base/limits.ts";
+import type { Options } from "../options/options.ts";
+import type { Homes } from "../plaza/homes.ts";
+import type { ServerPlaza } from "../plaza/plaza.ts";
+import type { VillageResidents } from "../plaza/villages.ts";
+import type { Relay } from "../relay/relay.ts";
+import type { Store } from "../store/store.ts";
+import { openBackup } from "./backup.ts";
+import { startDailyLife } from "./daily-life.ts";
+import type { EmbeddedNaras } from "./embedded-naras.ts";
+import type { GuardedResident } from "./heap-guard.ts";
+import { createMemories } from "./memories.ts";
+import { minuteOfDay } from "./node-host.ts";
+import { recentHeyTheres } from "./recent-hey-theres.ts";
+import type { ChosenResidents } from "./resident-souls.ts";
+import type { Resident, Residents } from "./residents.ts";
+import { startResidents } from "./residents.ts";
+import { soulsOfVillage } from "./stored-souls.ts";
+import { createWelcome } from "./welcome.ts";
+
+export interface OwnResidents {
+  /** Those of the first village. */
+  readonly keys: readonly Guide[];
+  /** The residents of a village, also if they run at another server. */
+  guidesOf(village: number): Promise<readonly Guide[]>;
+  /** What a Go nara gets when it subscribes to this topic (recent-hey-theres.ts). */
+  recentMessagesOn(topic: string): readonly string[];
+  /** In the order of `keys`. Each resolves when its resident has joined, if the web APIs are on. */
+  webApis(): readonly Promise<WebApi>[];
+  /** They join one after the other. */
+  start(village: number, plaza: ServerPlaza): Promise<VillageResidents>;
+  /** Of all villages. */
+  running(): readonly GuardedResident[];
+  /** Writes the memories of the first village into the file that the options name, and logs the result. */
+  dump(): Promise<void>;
+}
+
+export interface OwnResidentsParts extends ServerContext {
+  readonly options: Options;
+  readonly store: Store;
+  /** Those of the first village. */
+  readonly souls: ChosenResidents;
+  /** Of the first village, from the files of an earlier version. */
+  readonly earlierSummaries: readonly Acquaintance[];
+  readonly homes: Pick<Homes, "keep">;
+  readonly embeddedNaras: Pick<EmbeddedNaras, "answerFor">;
+  /** Undefined: the server has no mesh. */
+  relay(): Relay | undefined;
+  create(village: number, identity: Identity, ports: Ports, memory: MemoryProfile): Resident;
+}
+
+/** By then, the residents have joined and said hey_there. */
+const firstWriteMs = 20_000;
+/** A crash loses later changes. */
+const writeEveryMs = 60_000;
+
+/** Refuses if the options name files that cannot be used. */
+export async function prepareResidents(parts: OwnResidentsParts): Promise<Outcome<OwnResidents>> {
+  const { clock, crypto, log, options, souls } = parts;
+  const expected = souls.identities.length;
+  const memories = createMemories({ options, log, expected, soulsFile: souls.file });
+  const usable = await memories.checkFiles();
+  if (!usable.ok) return usable;
+  const keyOf = ({ name, soul }: Identity): Guide => ({
+    name,
+    publicKey: encodeBase64(crypto.keyPair(soul.seed).publicKey),
+  });
+  const withKeys = (identities: readonly Identity[]) => ({
+    identities,
+    keys: identities.map(keyOf),
+  });
+  const ofFirst = withKeys(souls.identities);
+
+  const claimName = async (resident: Identity): Promise<boolean> =>
+    (await parts.relay()?.names.claim(keyOf(resident))) !== "another's";
+  const count = Math.min(expected, limits.village.residents);
+  /** Every visitor needs them, so they are not read each time. */
+  const lately = new LRUCache<number, Promise<typeof ofFirst>>({
+    max: limits.server.remembered,
+    ttl: limits.plaza.emptyMs,
+    ttlAutopurge: true,
+    memoMethod: (village) => soulsOfVillage({ ...parts, claimName }, village, count).then(withKeys),
+  });
+  const soulsOf = async (village: number) =>
+    village === firstVillage ? ofFirst : lately.memo(village);
+
+  const running = new Map<number, () => readonly GuardedResident[]>();
+  const joinings = createListeners<Resident>();
+  /** Undefined until the first village has run here. They stay after their stop, for the dump. */
+  let inFirst: Residents["joined"] | undefined;
+
+  const start: OwnResidents["start"] = async (village, plaza) => {
+    const isFirst = village === firstVillage;
+    const { identities, keys } = await soulsOf(village);
+    for (const { name } of keys) void parts.homes.keep(name, village);
+    const mostEvents = isFirst ? Infinity : limits.village.events;
+    const capped = (memory: MemoryProfile): MemoryProfile => ({
+      ...memory,
+      maxEvents: Math.min(memory.maxEvents, mostEvents),
+    });
+    const { joined, ...residents } = runVillage(parts, {
+      ...{ village, plaza, identities, keys, keyOf },
+      memory: capped(options.memoryMode),
+      onJoined(resident) {
+        if (!isFirst) return;
+        joinings.notify(resident);
+        void memories.bringBack(resident.name, resident);
+      },
+    });
+    if (isFirst) inFirst = joined;
+    running.set(village, () =>
+      joined().map(({ runtime, setMemory }) => ({
+        runtime,
+        setMemory: (memory) => setMemory(capped(memory)),
+      })),
+    );
+    return {
+      joined: residents.allJoined,
+      stop: (isReplaced) => residents.stop(isReplaced).finally(() => running.delete(village)),
+    };
+  };
+
+  const webApiOf = ({ name }: Identity): Promise<WebApi> =>
+    new Promise((resolve) => {
+      joinings.add((one) => one.name === name && one.webApi !== undefined && resolve(one.webApi));
+    });
+
+  return accept({
+    keys: ofFirst.keys,
+    guidesOf: async (village) => (await soulsOf(village)).keys,
+    start,
+    running: () => [...running.values()].flatMap((joined) => joined()),
+    recentMessagesOn: (topic) => recentHeyTheres(topic, inFirst?.() ?? [], clock.nowNs()),
+    webApis: () => souls.identities.map(webApiOf),
+    dump: async () => inFirst && memories.write(inFirst()),
+  });
+}
+
+interface VillageRun {
+  readonly village: number;
+  readonly plaza: ServerPlaza;
+  readonly identities: readonly Identity[];
+  readonly keys: readonly Guide[];
+  readonly memory: MemoryProfile;
+  keyOf(resident: Identity): Guide;
+  onJoined(resident: Resident): void;
+}
+
+function runVillage(parts: OwnResidentsParts, run: VillageRun): Residents {
+  const { clock, random, options } = parts;
+  const { village, plaza, keys } = run;
+  const relay = parts.relay();
+  const hasOwnPlaza = options.plaza.length === 0;
+  /** Only a tunnel proves a name. In a cluster, the nara may use the plaza of another server. */
+  const usesServer = (name: string): boolean =>
+    (relay?.hasVisitor(name) ?? true) &&
+    (options.nats.length > 0 || plaza.clientNames().includes(name));
+  const company = {
+    clock,
+    random,
+    isQuiet: () => isQuiet(options.manners, minuteOfDay()),
+    isVisitor: (name: string) => hasOwnPlaza || usesServer(name),
+  };
+  const welcome = createWelcome(company);
+  const looks = parts.embeddedNaras.answerFor(village);
+  const earlierSummaries = village === firstVillage ? parts.earlierSummaries : [];
+  const isInCluster = options.nats.length > 0;
+  const backup = options.backup
+    ? openBackup({ ...parts, village, residents: keys, earlierSummaries, isInCluster })
+    : undefined;
+  const afterChau: Cancel[] = [looks.stop];
+  const residents = startResidents({
+    ...parts,
+    plaza,
+    identities: run.identities,
+    // A joined plaza is older than the residents, so they must learn from the naras there.
+    guides: hasOwnPlaza ? keys.slice(0, maxGuides) : [],
+    create: (identity, ports) => parts.create(village, identity, ports, run.memory),
+    prepare: async (resident) => backup?.restore(resident),
+    meshOf(identity) {
+      const mesh = relay?.connectResident({ ...run.keyOf(identity), village });
+      if (mesh !== undefined) afterChau.push(mesh.leave);
+      return mesh ?? noMesh;
+    },
+    onJoined(_name, resident) {
+      looks.add(resident);
+      welcome.add(resident);
+      run.onJoined(resident);
+    },
+  });
+  const writeState = () => Promise.all([looks.write(), backup?.write(residents.joined())]);
+  const timers = [setTimeout(writeState, firstWriteMs), setInterval(writeState, writeEveryMs)];
+  const tasks: Cancel[] = [welcome.stop];
+  if (!options.calmResidents)
+    tasks.push(startDailyLife({ ...company, ...welcome, residents: residents.joined }));
+  return {
+    ...residents,
+    async stop(isReplaced) {
+      for (const timer of timers) clearTimeout(timer);
+      for (const stop of tasks) stop();
+      if (isReplaced) backup?.abandon();
+      await residents.stop(isReplaced);
+      if (!isReplaced) await writeState();
+      for (const stop of afterChau) stop();
+    },
+  };
+}

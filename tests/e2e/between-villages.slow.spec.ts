@@ -1,0 +1,144 @@
+/** What crosses the villages of one server: invitations, friends, profiles, cards and pats. */
+import { type Browser, expect, type Page, test } from "@playwright/test";
+import { createNara } from "../../src/index.ts";
+import { complaintsOf } from "./support/axe.ts";
+import { naraNameOn, navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+import { startWebsite, type Website } from "./support/website.ts";
+
+let server: TestServer;
+let website: Website;
+
+test.beforeEach(async () => {
+  // A village takes one newcomer, and a second one only if it is invited.
+  server = await startServer("--residents", "1", "--calm-residents", "--village-size", "1");
+});
+test.afterEach(() => server.stop());
+test.beforeAll(async () => {
+  website = await startWebsite();
+});
+test.afterAll(() => website.stop());
+
+const newPhone = async (browser: Browser) =>
+  (await browser.newContext({ viewport: { width: 390, height: 844 } })).newPage();
+
+async function visitAndConnect(page: Page): Promise<string> {
+  const name = await visitAfterBirth(page, server.url);
+  await expect(page.locator(".hill > li").first()).toBeVisible();
+  return name;
+}
+
+async function invitationOf(page: Page): Promise<string> {
+  await openView(page, "/invite");
+  const link = await page.getByRole("textbox", { name: "Link of the invitation" }).inputValue();
+  await page.keyboard.press("Escape");
+  return link;
+}
+
+async function expectVillage(page: Page, village: number): Promise<void> {
+  await openView(page, "/under-the-hood/connection");
+  await expect(page.getByText(`Your nara lives in village ${village} of`)).toBeVisible();
+}
+
+test("an invited newcomer joins the village of its friend, and returns to it", async ({
+  browser,
+}) => {
+  const first = await createNara({ server: server.url });
+  first.start();
+  await expect.poll(() => first.view().plaza.state).toBe("open");
+  const ana = await newPhone(browser);
+  await visitAndConnect(ana);
+  const link = await invitationOf(ana);
+  const code = new URL(link).hash.slice(1);
+
+  const program = await createNara({ server: server.url, invitation: code });
+  program.start();
+  await expect.poll(() => program.view().plaza.state).toBe("open");
+  expect(program.view().mesh.village).toBe(2);
+  await program.stop();
+
+  const ben = await newPhone(browser);
+  await ben.goto(link);
+  await ben.getByRole("button", { name: "Accept", exact: true }).click();
+  await expect(ben.getByRole("textbox", { name: "Your letter" })).toBeVisible();
+  await expectVillage(ben, 2);
+
+  // Now a newcomer would get a place in the first village.
+  await first.stop();
+  await ana.close();
+  const otherPlaza = ben.getByLabel("Another plaza");
+  await otherPlaza.fill("ws://127.0.0.1:1/mqtt");
+  await otherPlaza.press("Enter");
+  await expect(ben.getByText("Your nara lives in village")).toHaveCount(0);
+  await otherPlaza.fill("");
+  await otherPlaza.press("Enter");
+  await expect(ben.getByText("Your nara lives in village 2 of")).toBeVisible();
+
+  await openView(ben, "/settings");
+  await ben.getByText("Move to another device", { exact: true }).click();
+  const movingCode = await ben.locator(".moving-code code").textContent();
+  const tablet = await newPhone(browser);
+  await tablet.goto(`${server.url}/bring#${movingCode?.replaceAll(" ", "")}`);
+  await tablet.getByRole("button", { name: /^Bring .* here$/ }).click();
+  await naraNameOn(tablet);
+  await expectVillage(tablet, 2);
+
+  const reader = await tablet.context().newPage();
+  website.html = `<script src="${server.url}/embed.js" async></script>`;
+  await reader.goto(website.url);
+  const frame = reader.frameLocator("nara-embed iframe");
+  const opened = tablet.context().waitForEvent("page");
+  await frame.getByRole("button", { name: "What is this?" }).click();
+  await frame.getByRole("link", { name: "Bring my own nara" }).click();
+  await (await opened).getByRole("button", { name: "Go there" }).click();
+  await expect(tablet.getByText("Your nara lives in village")).toHaveCount(0);
+  await tablet.goto(server.url);
+  await tablet.getByRole("button", { name: "Go home" }).click();
+  await expectVillage(tablet, 2);
+});
+
+test("a nara in another village has a page, a card and pats, and can be a friend", async ({
+  browser,
+  request,
+}) => {
+  const [ana, ben] = [await newPhone(browser), await newPhone(browser)];
+  await visitAndConnect(ana);
+  const benName = await visitAndConnect(ben);
+  await expectVillage(ben, 2);
+
+  await expect
+    .poll(async () => (await request.get(`${server.url}/card/${benName}.png`)).status())
+    .toBe(200);
+  expect((await request.post(`${server.url}/embed/${benName}/pat`)).status()).toBe(204);
+  const preview = await (await request.get(`${server.url}/nara/${benName}`)).text();
+  expect(preview).toContain(`/card/${benName}.png`);
+  await ana.goto(`${server.url}/nara/${benName}`);
+  const portrait = ana.locator(".portrait");
+  await expect(portrait).toContainText("It lives in another village.");
+  await expect(portrait.locator(".creature")).toHaveAttribute("data-mood", "awake");
+  await expect(ana.getByRole("button", { name: "Tease" })).toHaveCount(0);
+  expect(await complaintsOf(ana)).toEqual([]);
+  await ana.keyboard.press("Escape");
+
+  await ana.goto(await invitationOf(ben));
+  await ana.getByRole("button", { name: "Accept", exact: true }).click();
+  await expect(ana.getByText(`${benName} lives in another village, and is awake`)).toBeVisible();
+  await openView(ana, `/nara/${benName}`);
+  await ana.getByRole("button", { name: `Wave at ${benName}` }).click();
+  await expect(portrait).toContainText("Your friend. It lives in another village.");
+
+  await ben.goto(server.url);
+  await navigateTo(ben, "Neighbours");
+  const friends = ben.getByRole("region", { name: "Friends" });
+  await expect(friends).toContainText("in another village");
+  await expect(friends.locator("[data-online]")).toHaveAttribute("data-online", "ONLINE");
+  await openView(ben, "/me");
+  await ben.getByText("Embed", { exact: true }).click();
+  await expect(ben.getByText("A reader has patted your nara.")).toBeVisible();
+
+  await ana.goto(server.url);
+  const onHill = ana.locator(`.hill [data-nara="${benName}"] .creature`);
+  await expect(onHill).toHaveAttribute("data-mood", "awake");
+  await ben.close({ runBeforeUnload: true });
+  await expect(onHill).toHaveAttribute("data-mood", "asleep", { timeout: 120_000 });
+});

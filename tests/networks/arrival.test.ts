@@ -1,0 +1,67 @@
+/** What a page with guides does not receive, because it would learn nothing from it (bench/villages.ts). */
+import { expect, test } from "vitest";
+import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
+import { meshUrl } from "../../src/nara/mesh/wire/address.ts";
+import { startWatchedNetwork, type WatchedNetwork } from "../support/watched-network.ts";
+
+interface WireEvent {
+  readonly svc: string;
+  readonly emitter?: string;
+  readonly social?: { readonly reason: string };
+}
+
+/** The parsed answers that the device with this number has got at this path. */
+const answersTo = ({ mesh }: WatchedNetwork, device: number, path: string) =>
+  mesh.traffic
+    .filter(({ from, request }) => from === `100.64.0.${device}` && request.target.startsWith(path))
+    .filter(({ response }) => response.status === 200)
+    .map(({ response }) => JSON.parse(fromUtf8(response.body)));
+
+test("a page learns of a nara that has left long ago from one guide only", async () => {
+  const network = await startWatchedNetwork(true);
+  const { clock, open } = network;
+  const early = open("early");
+  await clock.pass({ minutes: 1 });
+  void early.nara.wave("ana");
+  await clock.pass({ minutes: 1 });
+  await early.close();
+  await clock.pass({ minutes: 40 });
+  const { nara: page } = open("page");
+  await clock.pass({ minutes: 4 });
+
+  const reasons = page.runtime.ledger
+    .about("early")
+    .map((one) => one.kind === "social" && one.payload.reason);
+  expect(reasons).toContain("wave");
+  expect(page.runtime.lives.lifeOf("early").online).toBe("OFFLINE");
+  const lists = answersTo(network, 5, "/acquaintances").map((answer) => JSON.stringify(answer));
+  expect(lists.length).toBeGreaterThan(6);
+  expect(lists.filter((list) => list.includes('"early"'))).toHaveLength(1);
+  const fetched: WireEvent[] = answersTo(network, 5, "/events/sync").flatMap(
+    ({ events }) => events ?? [],
+  );
+  const ofEarly = fetched.filter(({ emitter, svc }) => emitter === "early" && svc === "social");
+  expect(ofEarly.filter(({ social }) => social?.reason === "wave").length).toBeLessThanOrEqual(2);
+});
+
+test("zines to a page pass on no evidence of others, but zines between guides do", async () => {
+  const network = await startWatchedNetwork(true);
+  network.open("page");
+  await network.clock.pass({ minutes: 1 });
+  const before = network.mesh.traffic.length;
+  await network.clock.pass({ minutes: 10 });
+  const passedOnTo = (device: number): number =>
+    network.mesh.traffic
+      .slice(before)
+      .filter(({ request }) => request.target === "/gossip/zine")
+      .flatMap(({ from, baseUrl, request, response }): { body: Uint8Array }[] => {
+        if (from === `100.64.0.${device}`) return [response];
+        return baseUrl === meshUrl(`100.64.0.${device}`) ? [request] : [];
+      })
+      .map(({ body }): { from: string; events: WireEvent[] } => JSON.parse(fromUtf8(body)))
+      .flatMap(({ from, events }) => events.filter(({ emitter }) => emitter !== from))
+      .filter(({ social }) => social?.reason === "still-here").length;
+  expect(answersTo(network, 4, "/gossip/zine").length).toBeGreaterThan(0);
+  expect(passedOnTo(4)).toBe(0);
+  expect(passedOnTo(1)).toBeGreaterThan(0);
+});
