@@ -75,6 +75,7 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "neighbours",
     "sync",
     "backup",
+    "user-data",
     "mesh",
     "runtime",
     "services",

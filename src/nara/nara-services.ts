@@ -6,6 +6,7 @@ import type { HostInfo } from "./identity/host.ts";
 import type { Identity } from "./identity/identity.ts";
 import type { Manners } from "./identity/manners.ts";
 import type { MemoryProfile } from "./identity/memory-mode.ts";
+import { createTextCipher } from "./identity/seal.ts";
 import type { Transport } from "./mesh/transport-mode.ts";
 import type { Service } from "./runtime/service.ts";
 import {
@@ -31,6 +32,8 @@ import { createSocial, type Social } from "./services/social/social.ts";
 import { createStash, type Stash } from "./services/stash/stash.ts";
 import { trendNote } from "./services/trends/trend-names.ts";
 import { createTrends, type Trends } from "./services/trends/trends.ts";
+import { createPreferences } from "./services/user-data/preferences.ts";
+import { createSync } from "./services/user-data/sync.ts";
 import type { ViewFeed } from "./view/view-feed.ts";
 
 /** The settings that can change while the nara runs. */
@@ -173,7 +176,21 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
       (settings.manners.followsTrends || trends.trend().name !== "") && mayBeSocialNow(),
     onStep: (step, trend) => feed.addNote(trendNote(step, trend, identity.name)),
   });
+  const sync = createSync(createTextCipher(identity.soul.seed, "nara:sync:v1", ports.random));
+  const preferences = createPreferences({
+    current: () => settings.manners,
+    apply(manners) {
+      // The nara says chau before it enters read-only mode, and hey_there after it leaves it.
+      const wasReadOnly = settings.manners.readOnly;
+      if (manners.readOnly && !wasReadOnly) presence.beginReadOnly();
+      settings.manners = manners;
+      if (wasReadOnly && !manners.readOnly) presence.endReadOnly();
+      feed.meChanged();
+    },
+  });
   const friends = createFriends({
+    sync,
+    isReadOnly: () => settings.manners.readOnly,
     looks: () => ({ nickname: settings.manners.nickname, aura: presence.own.aura() }),
   });
   const plazaExchange = createPlazaExchange(identity.name);
@@ -220,7 +237,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
       coordinates.service,
       stash.service,
       checkpoints.service,
-      ...listServices({ social, postcards, friends }),
+      ...listServices({ sync, preferences, social, postcards, friends }),
       ...parts.extraServices,
       presence.service,
     ],

@@ -148,7 +148,7 @@ test("only the owner can send a postcard over the web API, and it is shown when 
 
 test("in read-only mode, a nara does not list itself and sends no postcards", async () => {
   const { clock, alice, ask } = await aliceAndBob();
-  alice.setManners({ ...openManners, readOnly: true });
+  await alice.setPreferences({ ...openManners, readOnly: true });
   for (const path of ["/narae.json", "/api.json"]) {
     const { naras } = JSON.parse(textOf(await ask(7001, path)));
     expect(naras.map(({ Name }: { Name: string }) => Name)).toEqual(["bob"]);

@@ -53,7 +53,7 @@ export interface NaraParts {
   readonly memory?: MemoryProfile;
   /** The machine on which the nara runs. Without it, the Status says nothing about the machine. */
   readonly host?: HostInfo;
-  /** The manners at first. By default, the nara sends messages and publishes everything. */
+  /** The preferences until the user changes them. By default, the nara sends messages and publishes everything. */
   readonly manners?: Manners;
   /** The transport mode at first. The default is `auto`. */
   readonly transport?: TransportChoice;
@@ -68,7 +68,7 @@ export interface NaraParts {
    * true unless its soul is new.
    */
   readonly mayHaveNote?: boolean;
-  /** Keeps friends, letters and a sealed copy of the note. Without it, they are in memory only. */
+  /** Persists the user data. Without it, the data is only in memory and in the synced copy. */
   readonly device?: DeviceStore | undefined;
   /** Turns the web API on from the start. It is off by default. */
   readonly webApi?: WebApiFactory;
@@ -98,8 +98,6 @@ export interface Nara extends MemoryOwner, ServiceCommands {
   setTransport(choice: TransportChoice): void;
   /** Turns the web API on, or off with undefined. It answers at the mesh address. */
   setWebApi(create: WebApiFactory | undefined): void;
-  /** Changes the manners. Before read-only mode the nara says chau, and after it hey_there. */
-  setManners(manners: Manners): void;
   /** Reads the checkpoints about a nara, and asks for a new one about this nara. */
   readonly checkpoints: Pick<Checkpoints, "ask">;
   /**
@@ -110,7 +108,7 @@ export interface Nara extends MemoryOwner, ServiceCommands {
    * The note that the device and other naras keep. See services/stash/stash.ts. A refusal is a sentence
    * for people.
    */
-  readonly stash: Pick<Stash, "note" | "earlier" | "exportSealed" | "importSealed"> & {
+  readonly stash: Pick<Stash, "note" | "earlier"> & {
     /** Resolves when the device or a confidant keeps the note. */
     write(text: string): Promise<Outcome<void>>;
   };
@@ -290,13 +288,6 @@ export function createNara(parts: NaraParts): Nara {
       requests.setWebApi(create);
       feed.meshChanged();
     },
-    setManners(manners) {
-      const wasReadOnly = settings.manners.readOnly;
-      if (manners.readOnly && !wasReadOnly) presence.beginReadOnly();
-      settings.manners = manners;
-      if (wasReadOnly && !manners.readOnly) presence.endReadOnly();
-      feed.meChanged();
-    },
     checkpoints: {
       ask: () => refusalIfReadOnly() ?? services.checkpoints.ask(),
     },
@@ -327,8 +318,6 @@ export function createNara(parts: NaraParts): Nara {
       },
       note: services.stash.note,
       earlier: services.stash.earlier,
-      exportSealed: services.stash.exportSealed,
-      importSealed: services.stash.importSealed,
     },
     get webApi() {
       return requests.webApi();

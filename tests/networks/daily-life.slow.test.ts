@@ -328,7 +328,8 @@ test("residents in read-only mode do nothing", async () => {
   const { clock, join, residents, done } = openServer();
   join("vera");
   await clock.advance(30_000);
-  for (const resident of residents) resident.setManners({ ...openManners, readOnly: true });
+  for (const resident of residents)
+    await resident.setPreferences({ ...openManners, readOnly: true });
   await clock.pass({ minutes: 8 });
   expect(done).toEqual([]);
 });

@@ -9,7 +9,7 @@ async function anaAndBob() {
   const network = createNetwork({ plazaLatencyMs: 50, crypto: createSimulatedCrypto() });
   const [ana, bob] = [network.join("ana"), network.join("bob")];
   await network.clock.pass({ minutes: 5 });
-  const callAna = (nickname: string) => ana.setManners({ ...openManners, nickname });
+  const callAna = (nickname: string) => ana.setPreferences({ ...openManners, nickname });
   const newspapers = () => network.published("nara/newspaper/ana").length;
   return { ...network, bob, callAna, newspapers };
 }

@@ -145,7 +145,7 @@ test("a nara that is no longer read-only publishes a hey_there and fetches misse
   const { network, clock, ana } = await startNaras();
   await clock.pass({ minutes: 10 });
   expect(ana.view().mesh).toMatchObject({ recoveryProgress: null, lastRecovery: null });
-  ana.setManners(openManners);
+  await ana.setPreferences(openManners);
   await clock.pass({ minutes: 4 });
   expect(network.published("nara/plaza/hey_there", "ana")).toHaveLength(1);
   expect(ana.view().mesh.lastRecovery?.sources).toEqual(expect.arrayContaining(["bob"]));

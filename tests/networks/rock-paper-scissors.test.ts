@@ -67,7 +67,7 @@ test("a nara that has left cannot be challenged, and a read-only nara cannot cha
     ok: false,
     refusal: "bob cannot be reached. Try again in a minute.",
   });
-  alice.setManners({ ...openManners, readOnly: true });
+  await alice.setPreferences({ ...openManners, readOnly: true });
   expect(await play(alice, "bob", "rock")).toEqual({
     ok: false,
     refusal: "Your nara only listens. You can change this in Me › Under the hood › Connection.",

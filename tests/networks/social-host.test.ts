@@ -82,7 +82,10 @@ test("in quiet hours a nara publishes only signs of life and is not missing", as
   const ana = joinWithHost(network, "ana", host);
   await clock.pass({ minutes: 10 });
   const { lastStartAtMs } = ana.view().me;
-  ana.setManners({ ...openManners, quietHours: { fromMinute: 22 * 60, toMinute: 7 * 60 } });
+  await ana.setPreferences({
+    ...openManners,
+    quietHours: { fromMinute: 22 * 60, toMinute: 7 * 60 },
+  });
   expect(ana.view().me.flair).not.toContain("🌙");
   minute = 23 * 60;
   await clock.pass({ minutes: 10 });

@@ -58,7 +58,7 @@ test("naras tease each other rarely, and each target at most once in five minute
 test("a nara with automatic teases switched off still teases when its owner asks", async () => {
   const { clock, naras } = startNaras();
   const quiet = naras.slice(0, 4);
-  for (const nara of quiet) nara.setManners({ ...openManners, teasesOthers: false });
+  for (const nara of quiet) await nara.setPreferences({ ...openManners, teasesOthers: false });
   await clock.pass({ minutes: 30 });
   const ownTeases = (nara: Nara) => teasesIn(nara).filter(({ actor }) => actor === nara.name);
   expect(naras.flatMap(ownTeases).length).toBeGreaterThan(0);
@@ -69,7 +69,7 @@ test("a nara with automatic teases switched off still teases when its owner asks
 test("a tease of the nara does not make its owner wait, and a refusal says the time that is left", async () => {
   const { clock, naras } = startNaras(["ana", "bob"]);
   const ana = naras[0]!;
-  ana.setManners({ ...openManners, teasesOthers: false });
+  await ana.setPreferences({ ...openManners, teasesOthers: false });
   await clock.pass({ minutes: 3 });
   expect((await waitFor(clock, ana.tease("bob", "comeback"))).ok).toBe(true);
   const deadlinesMs: (number | undefined)[] = [];
@@ -100,7 +100,7 @@ test("a plain tease has the same joke in its answer and in the timeline of the t
 test("both naras know whether a tease was the teaser's own idea", async () => {
   const { clock, naras } = startNaras(["ana", "bob"]);
   const ana = naras[0]!;
-  ana.setManners({ ...openManners, teasesOthers: false });
+  await ana.setPreferences({ ...openManners, teasesOthers: false });
   await clock.pass({ minutes: 3 });
   await waitFor(clock, ana.tease("bob", "random"));
   await waitFor(clock, ana.tease("bob"));
@@ -134,7 +134,7 @@ test("a nara that teases eleven neighbours at once is refused the last one", asy
   const neighbours = [...names.slice(1), "ida", "jon", "kim", "leo"];
   const { clock, naras } = startNaras(["ana", ...neighbours]);
   const ana = naras[0]!;
-  ana.setManners({ ...openManners, teasesOthers: false });
+  await ana.setPreferences({ ...openManners, teasesOthers: false });
   await clock.pass({ minutes: 3 });
   const answers = await waitFor(clock, Promise.all(neighbours.map((name) => ana.tease(name))));
   expect(neighbours.filter((_, at) => answers[at]?.ok !== true)).toEqual(["leo"]);
@@ -213,7 +213,7 @@ test("trends start, spread and end, and followers show them in their Status and 
 test("a nara whose owner has switched trends off follows none", async () => {
   const { clock, naras } = startNaras();
   const plain = naras.slice(0, 4);
-  for (const nara of plain) nara.setManners({ ...openManners, followsTrends: false });
+  for (const nara of plain) await nara.setPreferences({ ...openManners, followsTrends: false });
   const followers = new Set<Nara>();
   for (let minute = 0; minute < 240 && followers.size < 2; minute++) {
     await clock.pass({ minutes: 1 });
@@ -228,7 +228,7 @@ test("a nara that becomes read-only publishes a chau and nothing more, and retur
   const [ana, bob] = naras;
   if (ana === undefined || bob === undefined) throw new Error("ana or bob is missing");
   await clock.pass({ minutes: 5 });
-  ana.setManners({ ...openManners, readOnly: true });
+  await ana.setPreferences({ ...openManners, readOnly: true });
   await clock.pass({ seconds: 2 });
   expect(onlineStates(bob).ana).toBe("OFFLINE");
   const before = broker.traffic.length;
@@ -240,7 +240,7 @@ test("a nara that becomes read-only publishes a chau and nothing more, and retur
   expect(await waitFor(clock, ana.tease("bob"))).toMatchObject({ ok: false });
   expect((await ana.sendPostcard("hello")).ok).toBe(false);
 
-  ana.setManners(openManners);
+  await ana.setPreferences(openManners);
   await clock.pass({ seconds: 15 });
   expect(onlineStates(bob).ana).toBe("ONLINE");
   expect(bob.view().neighbours.find(({ name }) => name === "ana")?.restarts).toBe(0);
@@ -250,7 +250,7 @@ test("in stealth mode a newspaper has only the name and looks", async () => {
   const { clock, naras, published } = startNaras();
   const [ana, bob] = naras;
   if (ana === undefined || bob === undefined) throw new Error("ana or bob is missing");
-  ana.setManners({ ...openManners, stealth: true });
+  await ana.setPreferences({ ...openManners, stealth: true });
   await clock.pass({ minutes: 20 });
   const papers = published("nara/newspaper/ana").map(
     ({ Status }) => Status as Record<string, unknown>,

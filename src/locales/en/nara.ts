@@ -236,9 +236,19 @@ export const friends = {
     `A letter holds ${most} characters. Shorten yours by ${over}.`,
   stillOnItsWay: "The last one is still on its way. Try again when it has arrived.",
   theirTurn: "It is your friend's turn. Wait for the answer.",
-  unreadableFriends:
-    "This browser cannot read your friends now. Nothing is deleted. Load the page again.",
-  damagedFriends: "The friends in this backup are damaged. Try another backup.",
+  serverFull: "The server has no space for new friends right now. Try again tomorrow.",
+};
+
+export const userData = {
+  readFailed:
+    "Your data can't be read on this device right now. Nothing was deleted. Reload the page.",
+  writeFailed:
+    "This couldn't be saved on your device. Check that it has free space, and try again.",
+  tooLarge: "This is too large to save. Make it shorter.",
+  quota:
+    "Your backup on the server is full, so recent changes are only on this device. Save a backup file.",
+  damagedBackup: "This backup is damaged. Try another one.",
+  foreignBackup: "This backup belongs to a different nara. Try another one.",
 };
 
 /** Why the host of a nara does not carry out a command of a page. */

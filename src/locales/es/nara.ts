@@ -215,9 +215,19 @@ export const friends: typeof english.friends = {
   longLetter: (most, over) => `En una carta caben ${most} caracteres. Acorta la tuya en ${over}.`,
   stillOnItsWay: "Lo último sigue en camino. Inténtalo cuando haya llegado.",
   theirTurn: "Le toca a tu amigo. Espera su respuesta.",
-  unreadableFriends:
-    "Este navegador no puede leer tus amigos ahora. No se ha borrado nada. Recarga la página.",
-  damagedFriends: "Los amigos de esta copia están dañados. Prueba con otra copia.",
+  serverFull: "El servidor no tiene espacio para más amigos ahora. Inténtalo mañana.",
+};
+
+export const userData: typeof english.userData = {
+  readFailed:
+    "Ahora no se pueden leer tus datos en este dispositivo. No se ha borrado nada. Recarga la página.",
+  writeFailed:
+    "No se pudo guardar en tu dispositivo. Comprueba que tenga espacio e inténtalo de nuevo.",
+  tooLarge: "Es demasiado largo para guardarlo. Acórtalo.",
+  quota:
+    "Tu copia en el servidor está llena, así que los últimos cambios solo están en este dispositivo. Guarda una copia en un archivo.",
+  damagedBackup: "Esta copia está dañada. Prueba con otra.",
+  foreignBackup: "Esta copia es de otro nara. Prueba con otra.",
 };
 
 export const host: typeof english.host = {

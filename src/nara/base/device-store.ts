@@ -1,9 +1,10 @@
-/** What belongs to the person stays on the device, also while the nara does not run. */
-
-/** Texts by key. Several naras may share a device, so each key contains the id or the key of its nara. */
+/**
+ * The port for persistent storage on the user's device: a key-value store of strings. Several naras
+ * may share one store, because every key contains the public key or id of its nara.
+ */
 export interface DeviceStore {
-  /** Undefined if nothing is stored. Rejects if that is not known. */
-  read(key: string): Promise<string | undefined>;
-  /** Resolves with whether the text will last. */
-  write(key: string, text: string): Promise<boolean>;
+  /** Returns all entries whose key starts with `prefix`, in any order. Rejects if the read fails. */
+  list(prefix: string): Promise<Iterable<readonly [key: string, value: string]>>;
+  /** Writes all entries atomically; `undefined` deletes a key. Rejects if they were not persisted. */
+  write(entries: readonly (readonly [key: string, value: string | undefined])[]): Promise<void>;
 }

@@ -4,6 +4,7 @@
  */
 
 import type { MeshTransport } from "./mesh-transport.ts";
+import type { ServerApi } from "./server-api.ts";
 import type { Sharing } from "./sharing.ts";
 
 export type Cancel = () => void;
@@ -134,6 +135,8 @@ export interface Ports {
   readonly plaza: Plaza;
   /** Sends requests to single peers and receives theirs. */
   readonly mesh: MeshTransport;
+  /** Mail, sync and look-ups at the nara's own server. Absent if it has none. */
+  readonly server?: ServerApi | undefined;
   readonly log: Log;
   /** Absent if the nara is alone in its process. */
   readonly sharing?: Sharing;

@@ -7,9 +7,11 @@
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { sha256 } from "@noble/hashes/sha2.js";
+import { concatBytes } from "@noble/hashes/utils.js";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { Random } from "../base/ports.ts";
-import { utf8 } from "../codec/utf8.ts";
+import { decodeBase64, encodeBase64 } from "../codec/base64.ts";
+import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import { openWith } from "./hpke.ts";
 
 /** These are the exact error texts of the reference, because they are sent to other naras. */
@@ -41,6 +43,33 @@ export function createVault(seed: Uint8Array, random: Pick<Random, "bytes">): Va
     },
     open: ({ nonce, ciphertext }) => unseal(key, nonce, ciphertext),
     openFromOther: (sealed) => openWith(seed, sealed),
+  };
+}
+
+/** Encrypts text to base64 of the nonce followed by the ciphertext. */
+export interface TextCipher {
+  encrypt(plaintext: string): string;
+  /** Undefined if the data is damaged, or was encrypted with another key. */
+  decrypt(data: string): string | undefined;
+}
+
+/** Derives the key from `secret` with HKDF-SHA256, so that each `purpose` has an independent key. */
+export function createTextCipher(
+  secret: Uint8Array,
+  purpose: string,
+  random: Pick<Random, "bytes">,
+): TextCipher {
+  const key = hkdf(sha256, secret, utf8(purpose), utf8("symmetric"), 32);
+  return {
+    encrypt(plaintext) {
+      const nonce = random.bytes(nonceLength);
+      return encodeBase64(concatBytes(nonce, seal(key, nonce, utf8(plaintext))));
+    },
+    decrypt(data) {
+      const bytes = decodeBase64(data) ?? new Uint8Array();
+      const opened = unseal(key, bytes.subarray(0, nonceLength), bytes.subarray(nonceLength));
+      return opened.ok ? fromUtf8(opened.value) : undefined;
+    },
   };
 }
 

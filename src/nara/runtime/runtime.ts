@@ -11,6 +11,7 @@ import { maxFrameBytes } from "../base/limits.ts";
 import { accept, type Outcome } from "../base/outcome.ts";
 import type { KeyPair, PlazaFrame, Ports } from "../base/ports.ts";
 import { createRateLimit } from "../base/rate-limit.ts";
+import { noServer } from "../base/server-api.ts";
 import { noSharing } from "../base/sharing.ts";
 import { alwaysEnglish, type CurrentTexts } from "../base/texts.ts";
 import type { TierOf } from "../base/tiers.ts";
@@ -31,6 +32,7 @@ import { createIntake, type Intake } from "../trust/intake.ts";
 import type { IntakeSource } from "../trust/judgement.ts";
 import { createKeyring, type KeyConflict, type Keyring } from "../trust/keyring.ts";
 import { createTrust, type Trust } from "../trust/trust.ts";
+import { createUserData, type UserData } from "../user-data/user-data.ts";
 import { createAirmail } from "./airmail.ts";
 import { proceed, type Self, type StageTools } from "./behaviour.ts";
 import { callId, createCalls } from "./calls.ts";
@@ -102,6 +104,7 @@ export interface Runtime {
    */
   stop(): Promise<void>;
   plaza(): PlazaView;
+  readonly userData: UserData;
   /** Connects to the plaza, or stays away from it. */
   setPlazaEnabled(isWanted: boolean): void;
   /** See `ClockSkew`. */
@@ -378,6 +381,14 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     onSubscribeRefused: (filter) => log.warn(`The plaza refuses the subscription to ${filter}.`),
   });
 
+  const userData = createUserData({
+    device: parts.device,
+    publicKey: me.publicKey,
+    clock,
+    texts,
+    warn: log.warn,
+  });
+
   const contextFor = (service: Service, { after, every }: Timers): ServiceContext => ({
     me,
     personality: parts.identity.personality,
@@ -395,7 +406,8 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     seal: parts.vault.seal,
     open: parts.vault.open,
     airmail: createAirmail(keyPair, parts.vault, verifier),
-    device: parts.device,
+    userData,
+    server: ports.server ?? noServer,
     take(events, source) {
       const taken = intake.take(events, source);
       ports.mesh.keepMemoryUntil?.(taken);
@@ -459,6 +471,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     projections,
     mesh,
     intake,
+    userData,
     arrivalOf: arrivals.get,
     ignoredTeases,
     plazaFilters,

@@ -59,7 +59,7 @@ test.each([[["2"]], [[]], [{ amount: 2 }], [null]])(
 
 test("in read-only mode, only commands that send are refused", async () => {
   const { nara } = naraWithCounter();
-  nara.setManners({ ...openManners, readOnly: true });
+  await nara.setPreferences({ ...openManners, readOnly: true });
   expect(await nara.addAloud(1)).toEqual(refuse(english.refusals.readOnly));
   expect(await nara.add(1)).toEqual(accept(1));
 });

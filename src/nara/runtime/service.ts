@@ -3,10 +3,10 @@
  * connections and timers, and reads and writes JSON.
  */
 
-import type { DeviceStore } from "../base/device-store.ts";
 import type { DropReason } from "../base/drops.ts";
 import type { Outcome } from "../base/outcome.ts";
 import type { Cancel, Clock, Random } from "../base/ports.ts";
+import type { ServerApi } from "../base/server-api.ts";
 import type { CurrentTexts } from "../base/texts.ts";
 import type { EventKindName, Payloads } from "../events/event-kinds.ts";
 import type { SyncEventOf } from "../events/sync-event.ts";
@@ -22,6 +22,7 @@ import type { Intake } from "../trust/intake.ts";
 import type { IntakeSource } from "../trust/judgement.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import type { Trust } from "../trust/trust.ts";
+import type { UserData } from "../user-data/user-data.ts";
 import type { Airmail } from "./airmail.ts";
 import type { Behaviour, BehaviourWithAnswer, Self } from "./behaviour.ts";
 import type { CallOutcome } from "./calls.ts";
@@ -105,8 +106,10 @@ export interface ServiceContext extends Pick<Vault, "seal" | "open">, Surroundin
   readonly texts: CurrentTexts;
   /** Signs and seals texts for one other nara. */
   readonly airmail: Airmail;
-  /** Keeps what belongs to the person. Undefined if the nara has only its memory. */
-  readonly device: DeviceStore | undefined;
+  /** What the user has made. It is persisted on the device, and synced. */
+  readonly userData: UserData;
+  /** The API of the nara's own server. */
+  readonly server: ServerApi;
   readonly ledger: Ledger;
   /** What the events in the ledger say. It is always up to date. */
   readonly projections: Omit<Projections, "stop">;

@@ -8,18 +8,26 @@ import type { FriendsService } from "./friends/friends.ts";
 import type { Postcards } from "./postcards/postcards.ts";
 import { createRockPaperScissors } from "./rock-paper-scissors/rock-paper-scissors.ts";
 import type { Social } from "./social/social.ts";
+import { createBackup } from "./user-data/backup.ts";
+import type { PreferencesService } from "./user-data/preferences.ts";
+import type { SyncService } from "./user-data/sync.ts";
 
 /** @param connected services that need other services. nara-services.ts creates them */
 export const listServices = (connected: {
+  sync: SyncService;
+  preferences: PreferencesService;
   social: Social;
   postcards: Postcards;
   friends: FriendsService;
 }) =>
   [
+    connected.sync,
+    connected.preferences,
     connected.social.service,
     connected.postcards.service,
     connected.friends,
     // These need only their context.
+    createBackup(),
     createRockPaperScissors(),
   ] as const;
 

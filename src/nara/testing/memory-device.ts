@@ -1,13 +1,15 @@
-/** A device that keeps its texts in memory, for tests. */
+/** An in-memory `DeviceStore`, for tests. */
 import type { DeviceStore } from "../base/device-store.ts";
 
 export function createMemoryDevice(): DeviceStore {
-  const texts = new Map<string, string>();
+  const stored = new Map<string, string>();
   return {
-    read: async (key) => texts.get(key),
-    async write(key, text) {
-      texts.set(key, text);
-      return true;
+    list: async (prefix) => [...stored].filter(([key]) => key.startsWith(prefix)),
+    async write(entries) {
+      for (const [key, value] of entries) {
+        if (value === undefined) stored.delete(key);
+        else stored.set(key, value);
+      }
     },
   };
 }

@@ -72,6 +72,8 @@ const isSkewChange = (beforeMs: number | null, nowMs: number | null): boolean =>
     : Math.abs(nowMs - beforeMs) >= minSkewChangeMs;
 /** Time between two messages with the same part. */
 const partPauseMs = 500;
+/** The same for the views of services, which show what the user is waiting for, such as a letter. */
+const servicePauseMs = 50;
 /** Older events are not added to the timeline. People can find them in the memory. */
 const maxTimelineAgeNs = 3_600_000_000_000n;
 /** Teases, waves and stamps of this nara are added for a week, so that a person who returns sees them. */
@@ -110,7 +112,8 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
     const waitMs = Math.max(0, (pausedUntilMs.get(source) ?? 0) - clock.monotonicMs());
     clock.after(waitMs, () => {
       scheduled.delete(source);
-      pausedUntilMs.set(source, clock.monotonicMs() + partPauseMs);
+      const pauseMs = typeof source === "string" ? partPauseMs : servicePauseMs;
+      pausedUntilMs.set(source, clock.monotonicMs() + pauseMs);
       notify(read());
     });
   };

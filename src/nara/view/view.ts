@@ -53,6 +53,7 @@ export type {
 export type { RecoveryView } from "../services/recovery/recovery-view.ts";
 export type { Score } from "../services/rock-paper-scissors/games-view.ts";
 export type { StashView } from "../services/stash/stash-view.ts";
+export type { SyncState, SyncView } from "../services/user-data/sync.ts";
 
 /** What is needed to draw a nara, this one or another one. */
 export interface NaraLooks {

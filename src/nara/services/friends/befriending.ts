@@ -1,148 +1,160 @@
-/** The commands by which two people become friends. */
+/** The commands with which two users become friends. */
 import * as v from "valibot";
 import { msOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
+import { waitAtMost } from "../../base/wait-at-most.ts";
 import { browserBadge } from "../../identity/flair.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
-import { addEntry, type Friend, friendIn, isNameTaken } from "./circle.ts";
-import type { Courier } from "./courier.ts";
+import type { Transaction } from "../../user-data/user-data.ts";
+import {
+  deleteRequestFrom,
+  findFriend,
+  friendships,
+  invitations,
+  listFriends,
+  listOpenInvitations,
+  profiles,
+  verifyCard,
+} from "./contacts.ts";
+import { type Conversations, messageRecordId, messages } from "./conversations.ts";
 import { type InvitationView, invitationView } from "./friends-view.ts";
 import { type Invitation, readInvitation } from "./invitation.ts";
-import type { KeptCircle } from "./kept-circle.ts";
-import { invitationLastsMs, mailWaitsMs, maxFriends, maxInvitations } from "./limits.ts";
-import type { NaraCard } from "./mail.ts";
+import { invitationLastsMs, maxFriends, maxInvitations } from "./limits.ts";
+import { type NaraCard, newToken } from "./mail.ts";
+import type { Mailbox } from "./mailbox.ts";
+import type { Outbox } from "./outbox.ts";
 
-export interface FriendsTools extends KeptCircle {
-  readonly courier: Courier;
+export interface BefriendingDeps {
+  readonly conversations: Conversations;
+  readonly mailbox: Mailbox;
+  readonly outbox: Outbox;
   myCard(): NaraCard;
-  newToken(): string;
 }
 
-export function befriendingCommands(nara: ServiceContext, tools: FriendsTools) {
-  const { circle, save, afterLoading, courier, myCard, newToken } = tools;
+/** How long a command waits for the server. The work continues in the background. */
+const serverTimeoutMs = 8000;
+
+export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps) {
+  const { userData } = nara;
+  const { conversations, mailbox, outbox, myCard } = deps;
   const texts = () => nara.texts().friends;
   const nowMs = (): number => msOf(nara.clock.nowNs());
+  const hasMaxFriends = (): boolean => listFriends(userData).length >= maxFriends;
 
-  /** It expires now. It is not deleted, because an older copy of the circle would bring it back. */
-  const withdraw = async (secret: string | undefined): Promise<void> => {
-    for (const one of circle.invitations)
-      if (one.secret === secret) one.expiresAtMs = Math.min(one.expiresAtMs, nowMs() - 1);
-    await save();
+  /** The invitation expires now. It is not deleted, because an earlier acceptance may still be waiting. */
+  const withdraw = (transaction: Transaction, secret: string): void => {
+    const invitation = userData.get(invitations, secret);
+    if (invitation !== undefined && invitation.expiresAtMs >= nowMs())
+      transaction.set(invitations, secret, { ...invitation, expiresAtMs: nowMs() - 1 });
+  };
+  const abandon = async (secret: string, error: string) => {
+    const withdrawn = await userData.update((transaction) => withdraw(transaction, secret));
+    return withdrawn.ok ? refuse(error) : withdrawn;
   };
 
-  /** It exists only if the post office knows it. Otherwise its holder would be told that it was withdrawn. */
-  const makeInvitation = async (askedKey: string): Promise<Outcome<Invitation>> => {
-    // An acceptance may wait at the post office after its invitation has expired.
-    circle.invitations = circle.invitations.filter(
-      (one) => one.expiresAtMs + mailWaitsMs > nowMs(),
-    );
-    if (circle.friends.length >= maxFriends) return refuse(texts().tooManyFriends(maxFriends));
-    if (circle.invitations.filter((one) => one.expiresAtMs > nowMs()).length >= maxInvitations)
-      return refuse(texts().tooManyInvitations(maxInvitations));
-    const made = { secret: newToken(), expiresAtMs: nowMs() + invitationLastsMs };
-    circle.invitations.push({ ...made, askedKey, usedBy: [] });
-    circle.hasMailbox = true;
-    await save();
-    await courier.deliver();
-    if (courier.postOffice() !== "unreachable") return accept({ ...made, from: myCard() });
-    await withdraw(made.secret);
-    return refuse(nara.texts().refusals.notConnected);
+  /** Fails unless the server knows the ticket. Otherwise its holder would be told that it was withdrawn. */
+  const createInvitation = async (askedKey?: string): Promise<Outcome<Invitation>> => {
+    const [secret, expiresAtMs] = [newToken(nara.random), nowMs() + invitationLastsMs];
+    const stored = await userData.transact((transaction) => {
+      const open = listOpenInvitations(userData, nowMs());
+      const replaced = open.find((other) => askedKey !== undefined && other.askedKey === askedKey);
+      if (hasMaxFriends()) return refuse(texts().tooManyFriends(maxFriends));
+      if (replaced !== undefined) withdraw(transaction, replaced.secret);
+      else if (open.length >= maxInvitations)
+        return refuse(texts().tooManyInvitations(maxInvitations));
+      return accept(transaction.set(invitations, secret, { expiresAtMs, askedKey }));
+    });
+    if (!stored.ok) return stored;
+    const state = await mailbox.update();
+    if (state === "full") return abandon(secret, texts().serverFull);
+    if (state === "unreachable") return abandon(secret, nara.texts().refusals.notConnected);
+    return accept({ secret, expiresAtMs, from: myCard() });
   };
 
   const invite = async (): Promise<Outcome<InvitationView>> => {
-    const made = await makeInvitation("");
-    return made.ok ? accept(invitationView(made.value)) : made;
+    const created = await createInvitation();
+    return created.ok ? accept(invitationView(created.value)) : created;
   };
 
   const askToBeFriends = async (name: string): Promise<Outcome<void>> => {
-    const neighbour = nara.neighbours().find((one) => one.name === name);
+    const neighbour = nara.neighbours().find((other) => other.name === name);
     const key = nara.keyring.keyOf(name);
     if (neighbour?.life.online !== "ONLINE" || key === undefined)
       return refuse(texts().asleep(name));
-    // Go naras would warn of a message that they do not know.
+    // Go naras would log a warning about the unknown message.
     if (!neighbour.status.flair.includes(browserBadge)) return refuse(texts().noPerson(name));
-    await withdraw(circle.invitations.findLast(({ askedKey }) => askedKey === key)?.secret);
-    const made = await makeInvitation(key);
-    if (!made.ok) return made;
-    const { secret, expiresAtMs } = made.value;
-    if (await courier.handTo({ key, name }, { type: "ask", secret, expiresAtMs }))
-      return accept(undefined);
-    await withdraw(secret);
-    return refuse(nara.texts().refusals.cannotReach(name));
+    const created = await createInvitation(key);
+    if (!created.ok) return created;
+    const { secret, expiresAtMs } = created.value;
+    const hasArrived = await outbox.sendDirect({ key, name }, { type: "ask", secret, expiresAtMs });
+    return hasArrived
+      ? accept(undefined)
+      : abandon(secret, nara.texts().refusals.cannotReach(name));
   };
 
-  const check = (code: string): Outcome<Invitation> => {
+  const validateInvitation = async (code: string): Promise<Outcome<Invitation>> => {
     const invitation = readInvitation(code.trim());
     if (invitation === undefined) return refuse(texts().damagedInvitation);
     const { from, expiresAtMs } = invitation;
     if (from.key === nara.me.publicKey) return refuse(texts().ownInvitation);
-    if ((nara.keyring.keyOf(from.name) ?? from.key) !== from.key || isNameTaken(circle, from))
-      return refuse(texts().falseInvitation(from.name));
-    return expiresAtMs > nowMs() ? accept(invitation) : refuse(texts().expiredInvitation);
+    if (expiresAtMs <= nowMs()) return refuse(texts().expiredInvitation);
+    const verdict = await verifyCard(nara, from);
+    if (verdict === "unavailable") return refuse(nara.texts().refusals.notConnected);
+    return verdict === "valid" ? accept(invitation) : refuse(texts().falseInvitation(from.name));
   };
 
-  const inspectInvitation = (code: string): Outcome<InvitationView> => {
-    const checked = check(code);
-    return checked.ok ? accept(invitationView(checked.value)) : checked;
+  const inspectInvitation = async (code: string): Promise<Outcome<InvitationView>> => {
+    const invitation = await validateInvitation(code);
+    return invitation.ok ? accept(invitationView(invitation.value)) : invitation;
   };
 
   const acceptInvitation = async (code: string): Promise<Outcome<NaraCard>> => {
-    const checked = check(code);
-    if (!checked.ok) return checked;
-    const { from: card, secret } = checked.value;
-    const known = friendIn(circle, card.key);
-    if (known === undefined && circle.friends.length >= maxFriends)
-      return refuse(texts().tooManyFriends(maxFriends));
-    // A friend who invites again may have lost this nara.
-    const friend: Friend = known ?? { card, sinceMs: nowMs(), secret, history: [] };
-    friend.secret = secret;
-    if (known === undefined) circle.friends.push(friend);
-    const id = newToken();
-    addEntry(friend, {
-      id,
-      atMs: nowMs(),
-      isMine: true,
-      deed: { type: "accept" },
-      state: "waiting",
+    const invitation = await validateInvitation(code);
+    if (!invitation.ok) return invitation;
+    const { from: card, secret } = invitation.value;
+    const { key } = card;
+    const acceptance = await userData.transact((transaction) => {
+      const known = findFriend(userData, key);
+      if (!known && hasMaxFriends()) return refuse(texts().tooManyFriends(maxFriends));
+      // A friend who invites again may have lost this contact, so mail must carry the secret again.
+      transaction.set(friendships, key, { card, sinceMs: nowMs(), ...known, secret });
+      transaction.delete(profiles, key);
+      deleteRequestFrom(userData, transaction, key);
+      const [id, content] = [newToken(nara.random), { type: "accept" } as const];
+      return accept(conversations.append(transaction, key, { id, atMs: nowMs(), content }));
     });
-    circle.requests = circle.requests.filter(({ from }) => from.key !== card.key);
-    circle.hasMailbox = true;
-    await save();
-    await courier.deliver();
-    if (friend.history.find((entry) => entry.id === id)?.state !== "refused") return accept(card);
-    friend.history = friend.history.filter((entry) => entry.id !== id);
-    circle.friends = circle.friends.filter((one) => one !== friend || one.history.length > 0);
-    await save();
-    return refuse(texts().withdrawnInvitation);
+    if (!acceptance.ok) return acceptance;
+    await waitAtMost(nara, serverTimeoutMs, outbox.flush());
+    if (conversations.stateOf(key, acceptance.value) !== "rejected") return accept(card);
+    const undone = await userData.update((transaction) => {
+      transaction.delete(messages, messageRecordId(key, acceptance.value.id));
+      if (conversations.with(key).all.length === 1) transaction.delete(friendships, key);
+    });
+    return undone.ok ? refuse(texts().withdrawnInvitation) : undone;
   };
 
   const dismissInvitation = async (code: string): Promise<Outcome<void>> => {
-    const secret = readInvitation(code)?.secret;
-    circle.requests = circle.requests.filter((one) => one.secret !== secret);
-    await withdraw(secret);
-    await courier.deliver();
-    return accept(undefined);
+    const invitation = readInvitation(code);
+    if (invitation === undefined) return refuse(texts().damagedInvitation);
+    const stored = await userData.update((transaction) => {
+      deleteRequestFrom(userData, transaction, invitation.from.key);
+      withdraw(transaction, invitation.secret);
+    });
+    await waitAtMost(nara, serverTimeoutMs, mailbox.update());
+    return stored;
   };
 
   const code = v.pipe(v.string(), v.maxLength(4000, "this is not an invitation"));
   return {
-    /** Makes a code for a link. Everybody who has it can accept, until it expires or is dismissed. */
-    invite: command({ takes: [], sends: true, run: afterLoading(invite) }),
-    /** Gives an invitation to a neighbour that is online. It appears in its `requests`. */
-    askToBeFriends: command({ takes: [shortText], sends: true, run: afterLoading(askToBeFriends) }),
-    /** Says who invites, and changes nothing. */
-    inspectInvitation: command({
-      takes: [code],
-      sends: false,
-      run: afterLoading(inspectInvitation),
-    }),
-    acceptInvitation: command({ takes: [code], sends: false, run: afterLoading(acceptInvitation) }),
-    /** Withdraws an own invitation, or declines a request. */
-    dismissInvitation: command({
-      takes: [code],
-      sends: false,
-      run: afterLoading(dismissInvitation),
-    }),
+    /** Creates a code for a link. Everybody who has it can accept, until it expires or is dismissed. */
+    invite: command({ takes: [], sends: true, run: invite }),
+    /** Sends an invitation to a neighbour who is online. It appears in that nara's `requests`. */
+    askToBeFriends: command({ takes: [shortText], sends: true, run: askToBeFriends }),
+    /** Verifies an invitation and says who it is from, without changing anything. */
+    inspectInvitation: command({ takes: [code], sends: false, run: inspectInvitation }),
+    acceptInvitation: command({ takes: [code], sends: false, run: acceptInvitation }),
+    /** Withdraws one of this nara's invitations, or declines a request. */
+    dismissInvitation: command({ takes: [code], sends: false, run: dismissInvitation }),
   };
 }

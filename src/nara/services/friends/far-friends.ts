@@ -1,12 +1,13 @@
 /**
- * A friend in another village is no neighbour, so only the post office knows whether it is awake. The nara asks once
- * about each friend that is not online here, and again and again only about those that live elsewhere.
+ * Tracks friends in other villages. They are not neighbours, so only the server knows whether they are
+ * awake. Each absent friend is looked up once, and only those who live elsewhere are polled.
  */
 import * as v from "valibot";
-import type { Addressee, ServiceContext } from "../../runtime/service.ts";
-import type { Circle } from "./circle.ts";
+import { type ApiResult, apiLimits } from "../../base/server-api.ts";
+import { createBackgroundTask } from "../../runtime/background-task.ts";
+import type { ServiceContext } from "../../runtime/service.ts";
+import { listFriends } from "./contacts.ts";
 import { cardSchema, type NaraCard } from "./mail.ts";
-import { find, namesPerCall } from "./messages.ts";
 
 export interface FarFriend {
   readonly isAwake: boolean;
@@ -19,12 +20,11 @@ export interface FarFriend {
 export interface FarFriends {
   /** Undefined unless the friend lives in another village. */
   of(card: NaraCard): FarFriend | undefined;
-  /** Asks about the friends that are due. */
-  check(office: Addressee): void;
   /** The friend has sent mail, so it may have woken up. */
   heardFrom(key: string): void;
-  /** The connection is new, so all friends are due. */
-  reconnected(): void;
+  /** Looks up all absent friends again. */
+  refresh(): void;
+  stop(): void;
 }
 
 export const isOnlineHere = (
@@ -32,62 +32,54 @@ export const isOnlineHere = (
   { key, name }: Pick<NaraCard, "key" | "name">,
 ): boolean => keyring.keyOf(name) === key && lives.lifeOf(name).online === "ONLINE";
 
-const askAgainMs = 30_000;
-const timeoutMs = 5000;
+const pollIntervalMs = 30_000;
 
-export function followFarFriends(nara: ServiceContext, circle: Circle): FarFriends {
+export function followFarFriends(nara: ServiceContext): FarFriends {
   /** By key. A friend stays in it while the server does not know it, as after a restart. */
   const far = new Map<string, FarFriend>();
-  /** The keys of the friends that are not due. */
-  const asked = new Set<string>();
-  let isWaiting = false;
+  const lookedUp = new Set<string>();
 
-  const askLater = (office: Addressee): void => {
-    if (isWaiting) return;
-    isWaiting = true;
-    nara.after(askAgainMs, () => {
-      isWaiting = false;
-      for (const key of far.keys()) asked.delete(key);
-      check(office);
-    });
-  };
-
-  const ask = async (to: Addressee, cards: readonly NaraCard[]): Promise<void> => {
-    const answer = await nara.call(
-      find,
-      { names: cards.map(({ name }) => name) },
-      { to, timeoutMs },
-    );
+  const lookUp = async (): Promise<boolean> => {
     const before = JSON.stringify([...far]);
-    for (const { key } of cards) {
-      const found = answer.ok && answer.value.payload.naras?.find((one) => one.key === key);
-      if (!answer.ok) asked.delete(key);
-      else if (found) {
-        const aura = v.safeParse(cardSchema.entries.aura, found);
-        const isKnown = aura.success && found.primary !== "";
-        const hat = { trend: found.trend, trendEmoji: found.trend_emoji };
-        far.set(key, { isAwake: found.awake, aura: isKnown ? aura.output : undefined, hat });
-      } else if (far.has(key)) far.set(key, { isAwake: false });
+    const cards = listFriends(nara.userData).map(({ card }) => card);
+    const absent = cards.filter((card) => !isOnlineHere(nara, card));
+    for (const key of far.keys()) if (!absent.some((card) => card.key === key)) far.delete(key);
+    const due = absent.filter(({ key }) => far.has(key) || !lookedUp.has(key));
+    while (due.length > 0) {
+      const batch = due.splice(0, apiLimits.namesPerRequest);
+      const names = batch.map(({ name }) => name);
+      const response = await nara.server.request("directory.presence", { names });
+      if (!response.ok) return response.refusal === "unsupported";
+      for (const { key } of batch) {
+        lookedUp.add(key);
+        const found = response.value.find(({ publicKey }) => publicKey === key);
+        if (found || far.has(key)) far.set(key, found ? farFriendOf(found) : { isAwake: false });
+      }
     }
     if (JSON.stringify([...far]) !== before) nara.viewChanged();
-    if (!answer.ok || far.size > 0) askLater(to);
+    return true;
   };
-
-  const check: FarFriends["check"] = (office) => {
-    const away = circle.friends.map(({ card }) => card).filter((one) => !isOnlineHere(nara, one));
-    for (const key of far.keys())
-      if (!away.some((one) => one.key === key) && far.delete(key)) nara.viewChanged();
-    const due = away.filter(({ key }) => !asked.has(key));
-    for (const { key } of due) asked.add(key);
-    while (due.length > 0) void ask(office, due.splice(0, namesPerCall));
-  };
+  const task = createBackgroundTask(nara, lookUp, () =>
+    far.size > 0 ? pollIntervalMs : undefined,
+  );
 
   return {
     of: (card) => (isOnlineHere(nara, card) ? undefined : far.get(card.key)),
-    check,
     heardFrom(key) {
-      if (!far.get(key)?.isAwake) asked.delete(key);
+      if (far.get(key)?.isAwake) return;
+      lookedUp.delete(key);
+      void task.run();
     },
-    reconnected: () => asked.clear(),
+    refresh() {
+      lookedUp.clear();
+      void task.run();
+    },
+    stop: task.stop,
   };
+}
+
+function farFriendOf(found: ApiResult<"directory.presence">[number]): FarFriend {
+  const { isOnline, aura, trend, trendEmoji } = found;
+  const hasAura = v.is(cardSchema.entries.aura, aura) && aura.primary !== "";
+  return { isAwake: isOnline, aura: hasAura ? aura : undefined, hat: { trend, trendEmoji } };
 }

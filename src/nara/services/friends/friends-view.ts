@@ -1,18 +1,28 @@
 /** What a page shows about friends. Times are Unix milliseconds. */
 import { jokeKeyOfReason } from "../../events/joke-keys.ts";
+import type { UserData } from "../../user-data/user-data.ts";
 import type { Score } from "../rock-paper-scissors/games-view.ts";
 import {
-  type Circle,
   type Friend,
-  type HistoryEntry,
-  isMutedIn,
+  isMuted,
+  listFriends,
+  listOpenInvitations,
+  listRequests,
+  mutedNaras,
+  type Pats,
+  readPats,
+} from "./contacts.ts";
+import {
+  type Conversations,
+  type FriendMessage,
+  latestOf,
   type MailState,
-} from "./circle.ts";
-import type { PostOfficeState } from "./courier.ts";
+} from "./conversations.ts";
 import type { FarFriend, FarFriends } from "./far-friends.ts";
-import { type FriendGame, gamesWith } from "./games.ts";
+import { type FriendGame, gamesIn } from "./games.ts";
 import { codeOf, type Invitation } from "./invitation.ts";
 import type { NaraCard } from "./mail.ts";
+import type { Mailbox, PostOfficeState } from "./mailbox.ts";
 
 export type { FriendGame, MailState, NaraCard, PostOfficeState };
 
@@ -21,7 +31,7 @@ export interface MomentView {
   readonly id: string;
   /** The key of the friend, also if this nara has done it. */
   readonly key: string;
-  readonly type: HistoryEntry["deed"]["type"];
+  readonly type: FriendMessage["content"]["type"];
   readonly atMs: number;
   readonly isMine: boolean;
   readonly state: MailState;
@@ -50,7 +60,7 @@ export interface FriendView extends NaraCard {
     Record<"letter" | "wave" | "tease", { readonly mine: number; readonly theirs: number }>
   >;
   /** It changes with each change of their history. */
-  readonly revision: string;
+  readonly revision: number;
 }
 
 export interface InvitationView {
@@ -60,37 +70,47 @@ export interface InvitationView {
   readonly expiresAtMs: number;
 }
 
-export interface FriendsView {
+export interface FriendsView extends Pats {
   /** In the order in which they became friends. */
   readonly all: readonly FriendView[];
-  /** Those of this nara that have not expired. `askedKey` is "" for a link. */
+  /** Those of this nara that have not expired. `askedKey` is undefined for a link. */
   readonly invitations: readonly (InvitationView & {
-    readonly askedKey: string;
+    readonly askedKey: string | undefined;
     readonly acceptedCount: number;
   })[];
   /** Of naras that have asked this one. */
   readonly requests: readonly InvitationView[];
-  readonly muted: Circle["muted"];
+  readonly muted: readonly { readonly key: string; readonly name: string }[];
   /** What friends who are not muted have done lately, the oldest first. Letters have no text here. */
   readonly news: readonly MomentView[];
   /** Of friends who are not muted. */
   readonly unreadLetters: number;
-  readonly pats: Circle["pats"];
-  readonly patCount: number;
   readonly postOffice: PostOfficeState;
-  /** See `Courier`. */
-  readonly pushKey: string;
-  /** As given to `setPush`. */
-  readonly push: string;
+}
+
+interface ViewSources {
+  readonly userData: UserData;
+  readonly conversations: Conversations;
+  readonly farFriends: FarFriends;
+  readonly mailbox: Mailbox;
+  readonly nowMs: number;
+  myCard(): NaraCard;
 }
 
 const maxNews = 30;
 
-export function momentOf(key: string, { id, atMs, isMine, state, deed }: HistoryEntry): MomentView {
-  const moment = { id, key, type: deed.type, atMs, isMine, state };
-  if (deed.type === "letter") return { ...moment, text: deed.text };
-  if (deed.type === "tease") return { ...moment, text: jokeKeyOfReason("random", id) ?? "" };
-  return { ...moment, text: "game" in deed ? deed.game : deed.type === "challenge" ? id : "" };
+export function momentOf(
+  conversations: Conversations,
+  key: string,
+  message: FriendMessage,
+): MomentView {
+  const { id, atMs, isMine, content } = message;
+  const state = conversations.stateOf(key, message);
+  const moment = { id, key, type: content.type, atMs, isMine, state };
+  if (content.type === "letter") return { ...moment, text: content.text };
+  if (content.type === "tease") return { ...moment, text: jokeKeyOfReason("random", id) ?? "" };
+  if (content.type === "challenge") return { ...moment, text: id };
+  return { ...moment, text: "game" in content ? content.game : "" };
 }
 
 export const invitationView = (invitation: Invitation): InvitationView => ({
@@ -99,81 +119,71 @@ export const invitationView = (invitation: Invitation): InvitationView => ({
   expiresAtMs: invitation.expiresAtMs,
 });
 
-/** The circle changes in place, and a view must not. */
+/** The page updates its view in place, so no two parts of the view may share an object. */
 const copyOf = (card: NaraCard): NaraCard => ({
   ...card,
   aura: { ...card.aura },
   personality: { ...card.personality },
 });
 
-function friendView(friend: Friend, isMuted: boolean, far: FarFriend | undefined): FriendView {
-  const { card, sinceMs, secret, history } = friend;
-  const ofType = (type: MomentView["type"]) => history.filter(({ deed }) => deed.type === type);
-  const count = (type: MomentView["type"]) => {
-    const mine = ofType(type).filter(({ isMine }) => isMine).length;
-    return { mine, theirs: ofType(type).length - mine };
-  };
-  const games = gamesWith(friend);
+function friendView({ card, sinceMs, secret }: Friend, sources: ViewSources): FriendView {
+  const { userData, conversations, farFriends } = sources;
+  const conversation = conversations.with(card.key);
+  const { mine, theirs, unread, revision } = conversation;
+  const far = farFriends.of(card);
+  const count = (type: MomentView["type"]) => ({
+    mine: mine[type].length,
+    theirs: theirs[type].length,
+  });
+  const games = gamesIn(conversation, card.key);
   const ended = (...outcomes: readonly string[]): number =>
     games.filter((game) => game.is === "over" && outcomes.includes(game.outcome)).length;
-  const lastLetter = ofType("letter").at(-1);
-  const isRefused = history.findLast(({ isMine }) => isMine)?.state === "refused";
-  const unsettled = history.filter(({ state }) => state !== "delivered" && state !== "read");
+  const [lastLetter] = latestOf([mine.letter, theirs.letter], 1);
+  const [lastSent] = latestOf(Object.values(mine), 1);
+  const isRejected = lastSent && conversations.stateOf(card.key, lastSent) === "rejected";
   return {
     ...copyOf({ ...card, aura: far?.aura ?? card.aura }),
     sinceMs,
     elsewhere: far === undefined ? null : far.isAwake ? "awake" : "asleep",
     ...(far?.hat && { hat: { ...far.hat } }),
-    standing: isRefused ? "refused" : secret === "" ? "friend" : "invited",
-    isMuted,
-    unreadLetters: ofType("letter").filter(({ state }) => state === "unread").length,
-    lastLetter: lastLetter === undefined ? null : momentOf(card.key, lastLetter),
+    standing: isRejected ? "refused" : secret === undefined ? "friend" : "invited",
+    isMuted: isMuted(userData, card.key),
+    unreadLetters: [...unread].filter(({ content }) => content.type === "letter").length,
+    lastLetter: lastLetter === undefined ? null : momentOf(conversations, card.key, lastLetter),
     game: games.find(({ is }) => is === "my turn") ?? games.at(-1) ?? null,
     lastResult: games.findLast((game) => game.is === "over") ?? null,
     score: { won: ended("won", "forfeited"), lost: ended("lost"), drawn: ended("drawn") },
     counts: { letter: count("letter"), wave: count("wave"), tease: count("tease") },
-    revision: [history.length, ...unsettled.map(({ state }) => state)].join(),
+    revision,
   };
 }
 
-const newsOf = ({ card, history }: Friend): readonly MomentView[] =>
-  history
-    .filter(({ isMine }) => !isMine)
-    .slice(-maxNews)
-    .map((entry) => momentOf(card.key, entry))
+const newsOf = (conversations: Conversations, key: string): readonly MomentView[] =>
+  latestOf(Object.values(conversations.with(key).theirs), maxNews)
+    .map((message) => momentOf(conversations, key, message))
     .map((moment) => (moment.type === "letter" ? { ...moment, text: "" } : moment));
 
-export function friendsView(
-  circle: Circle,
-  now: Pick<FriendsView, "postOffice" | "pushKey"> & {
-    myCard(): NaraCard;
-    readonly farFriend: FarFriends["of"];
-    readonly atMs: number;
-  },
-): FriendsView {
-  const isOpen = ({ expiresAtMs }: Pick<Invitation, "expiresAtMs">) => expiresAtMs > now.atMs;
-  const all = circle.friends.map((one) =>
-    friendView(one, isMutedIn(circle, one.card.key), now.farFriend(one.card)),
-  );
+export function friendsView(sources: ViewSources): FriendsView {
+  const { userData, conversations, mailbox, myCard, nowMs } = sources;
+  const all = listFriends(userData).map((friend) => friendView(friend, sources));
+  const unmuted = all.filter((friend) => !friend.isMuted);
   return {
     all,
-    invitations: circle.invitations.filter(isOpen).map(({ askedKey, usedBy, ...invitation }) => ({
-      ...invitationView({ ...invitation, from: now.myCard() }),
-      askedKey,
-      acceptedCount: usedBy.length,
+    invitations: listOpenInvitations(userData, nowMs).map((invitation) => ({
+      ...invitationView({ ...invitation, from: myCard() }),
+      askedKey: invitation.askedKey,
+      acceptedCount: invitation.redeemedBy.length,
     })),
-    requests: circle.requests.filter(isOpen).map(invitationView),
-    muted: circle.muted.map((one) => ({ ...one })),
-    news: circle.friends
-      .filter(({ card }) => !isMutedIn(circle, card.key))
-      .flatMap(newsOf)
-      .sort((one, other) => one.atMs - other.atMs)
+    requests: listRequests(userData)
+      .filter(({ expiresAtMs }) => expiresAtMs > nowMs)
+      .map(invitationView),
+    muted: userData.entries(mutedNaras).map(([key, name]) => ({ key, name })),
+    news: unmuted
+      .flatMap(({ key }) => newsOf(conversations, key))
+      .sort((a, b) => a.atMs - b.atMs)
       .slice(-maxNews),
-    unreadLetters: all.reduce((sum, one) => sum + (one.isMuted ? 0 : one.unreadLetters), 0),
-    pats: circle.pats.map((one) => ({ ...one })),
-    patCount: circle.patCount,
-    postOffice: now.postOffice,
-    pushKey: now.pushKey,
-    push: circle.push,
+    unreadLetters: unmuted.reduce((sum, friend) => sum + friend.unreadLetters, 0),
+    ...readPats(userData),
+    postOffice: mailbox.state(),
   };
 }

@@ -1,252 +1,267 @@
 /**
- * Friends, and all that they send to each other: letters, waves, teases and moves. It belongs to the person, so it
- * is on the device and not in the ledger (docs/explanation/friends.md). Commands name a friend by key.
+ * Friends and everything that they send to each other: letters, waves, teases and moves. This is user
+ * data, not part of the ledger (docs/explanation/friends.md). Commands identify a friend by public key.
+ * They only write user data, so they work offline; the outbox reacts to the change.
  */
-import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import { type Hand, hands } from "../../base/hands.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
+import type { Cancel } from "../../base/ports.ts";
+import { keySchema } from "../../base/schemas.ts";
 import { cleanText, excessCharacters, isBlank } from "../../codec/written-text.ts";
-import { service } from "../../runtime/service.ts";
+import { type ServiceContext, service } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
+import type { Transaction } from "../../user-data/user-data.ts";
 import { sealOf } from "../rock-paper-scissors/rules.ts";
+import type { SyncService } from "../user-data/sync.ts";
 import { befriendingCommands } from "./befriending.ts";
 import {
-  addEntry,
-  type Friend,
-  friendIn,
-  type HistoryEntry,
-  mergeInto,
-  readCircle,
-} from "./circle.ts";
-import { createCourier } from "./courier.ts";
+  deleteRequestFrom,
+  findFriend,
+  friendships,
+  mutedNaras,
+  profiles,
+  readPats,
+  receivedPats,
+} from "./contacts.ts";
+import {
+  type Conversations,
+  type FriendMessage,
+  indexConversations,
+  latestOf,
+  messageRecordId,
+  messageStates,
+  messages,
+  sequenceFloors,
+} from "./conversations.ts";
 import { followFarFriends } from "./far-friends.ts";
-import { friendsView, type MomentView, momentOf } from "./friends-view.ts";
-import { gamesWith } from "./games.ts";
-import { keepCircle } from "./kept-circle.ts";
+import { friendsView, momentOf } from "./friends-view.ts";
+import { gamesIn } from "./games.ts";
+import { createInbox } from "./inbox.ts";
 import { letterLimit, maxMuted } from "./limits.ts";
-import { keySchema, type NaraCard } from "./mail.ts";
-import { bell, collect, find, handOver, leave } from "./messages.ts";
-import { takeMail } from "./take-mail.ts";
+import { directMail, type NaraCard, newToken } from "./mail.ts";
+import { createMailbox } from "./mailbox.ts";
+import { createOutbox } from "./outbox.ts";
 
-export interface FriendsParts {
+export interface FriendsDeps {
+  readonly sync: SyncService;
   /** How this nara looks now. */
   looks(): Pick<NaraCard, "nickname" | "aura">;
+  isReadOnly(): boolean;
 }
 
-const maxPatsKept = 10;
+/** The server reports new mail, so polling only covers lost notifications and a lost store. */
+const pollIntervalMs = 300_000;
+const maxRecentPats = 10;
 
-export const createFriends = (parts: FriendsParts) =>
-  service("friends", [collect, leave, find, bell, handOver], (nara) => {
-    const { me, personality } = nara;
-    const kept = keepCircle(nara);
-    const { circle, save } = kept;
-    const texts = () => nara.texts().friends;
+export const createFriends = ({ sync, looks, isReadOnly }: FriendsDeps) =>
+  service("friends", [directMail], (nara) => {
+    const { me, personality, userData, server } = nara;
     const nowMs = (): number => msOf(nara.clock.nowNs());
-    const newToken = (): string => bytesToHex(nara.random.bytes(16));
     const myCard = (): NaraCard => ({
-      ...{ key: me.publicKey, name: me.name, id: me.id, personality },
-      ...parts.looks(),
+      key: me.publicKey,
+      name: me.name,
+      id: me.id,
+      personality,
+      ...looks(),
     });
-    let isInFront = false;
-
-    const farFriends = followFarFriends(nara, circle);
-    const courier = createCourier(nara, {
-      onVisited: farFriends.check,
-      kept,
-      myCard,
-      newToken,
-      take(mail, atMs) {
-        const { key, name } = mail.from;
-        if (friendIn(circle, key)) farFriends.heardFrom(key);
-        // A friend is known by key, whoever has its name now. A stranger must not come under the name of another.
-        const isImpostor = !friendIn(circle, key) && (nara.keyring.keyOf(name) ?? key) !== key;
-        return !isImpostor && takeMail(circle, mail, { atMs, newToken });
-      },
-      takePats(count) {
-        circle.pats = [...circle.pats, { atMs: nowMs(), count, isRead: false }].slice(-maxPatsKept);
-        circle.patCount += count;
-        void save();
+    const conversations = indexConversations(userData);
+    const farFriends = followFarFriends(nara);
+    const mailbox = createMailbox(nara, sync);
+    const outbox = createOutbox(nara, { mailbox, conversations, myCard, isReadOnly });
+    const inbox = createInbox(nara, {
+      sync,
+      mailbox,
+      conversations,
+      sendReceipt: outbox.sendReceipt,
+      onMailFrom(key) {
+        outbox.heardFrom(key);
+        farFriends.heardFrom(key);
       },
     });
-
-    nara.answer(bell, ({ from }) => {
-      if (nara.trust.tierOf(from) !== "guide") return undefined;
-      void courier.deliver();
-      return { in_front: isInFront };
-    });
-    nara.answer(handOver, ({ payload }) => {
-      void courier.receive(payload.sealed);
+    nara.answer(directMail, ({ payload }) => {
+      void inbox.receiveDirect(payload.sealed);
       return {};
     });
+    userData.onChange(nara.viewChanged);
 
-    /** Stores a change, and tells the post office. */
-    const changed = async (): Promise<Outcome<void>> => {
-      await save();
-      void courier.deliver();
-      return accept(undefined);
-    };
-
-    const send = async (
-      friend: Friend,
-      mail: Pick<HistoryEntry, "deed" | "hidden">,
-      id = newToken(),
-    ): Promise<Outcome<MomentView>> => {
-      // Clocks differ, and an answer must not stand before its question.
-      const atMs = Math.max(nowMs(), (friend.history.at(-1)?.atMs ?? 0) + 1);
-      const entry: HistoryEntry = { id, atMs, isMine: true, state: "waiting", ...mail };
-      addEntry(friend, entry);
-      await changed();
-      return accept(momentOf(friend.card.key, entry));
-    };
-
-    const writeLetter = (friend: Friend, written: string) => {
-      const text = cleanText(written).trim();
-      const excess = excessCharacters(text, letterLimit);
-      if (isBlank(text)) return refuse(texts().emptyLetter);
-      if (excess > 0) return refuse(texts().longLetter(letterLimit.characters, excess));
-      return send(friend, { deed: { type: "letter", text } });
-    };
-
-    const greet = (friend: Friend, type: "wave" | "tease") => {
-      const last = friend.history.findLast(({ isMine, deed }) => isMine && deed.type === type);
-      const isOnItsWay = last !== undefined && last.state !== "delivered";
-      return isOnItsWay ? refuse(texts().stillOnItsWay) : send(friend, { deed: { type } });
-    };
-
-    const play = (friend: Friend, hand: Hand) => {
-      const games = gamesWith(friend);
-      const asked = games.find(({ is }) => is === "my turn");
-      if (asked !== undefined)
-        return send(friend, { deed: { type: "answer", game: asked.id, hand } });
-      if (games.some(({ is }) => is === "their turn")) return refuse(texts().theirTurn);
-      const [game, hidden] = [newToken(), { hand, nonce: newToken() }];
-      const seal = sealOf(me.publicKey, { game, ...hidden });
-      return send(friend, { deed: { type: "challenge", seal }, hidden }, game);
-    };
-
-    const markRead = async (friend: Friend, what: "letters" | "others") => {
-      for (const entry of friend.history)
-        if (entry.state === "unread" && (entry.deed.type === "letter") === (what === "letters"))
-          entry.state = "read";
-      await save();
-      return accept(undefined);
-    };
-
-    const remove = (friend: Friend) => {
-      circle.friends = circle.friends.filter((one) => one !== friend);
-      circle.removed.push({ key: friend.card.key, sinceMs: friend.sinceMs });
-      return changed();
-    };
-
-    const mute = (key: string, name: string, isMuted: boolean) => {
-      const others = circle.muted.filter((one) => one.key !== key);
-      if (isMuted && others.length >= maxMuted) return refuse(texts().tooManyMuted(maxMuted));
-      circle.muted = isMuted ? [...others, { key, name }] : others;
-      circle.requests = circle.requests.filter(({ from }) => !isMuted || from.key !== key);
-      return changed();
-    };
-
-    const unpackFriends = (packed: string) => {
-      const other = readCircle(packed);
-      if (other === undefined) return refuse(texts().damagedFriends);
-      mergeInto(circle, other);
-      return changed();
-    };
-
-    /** These commands keep their work until there is a connection. */
-    const offline = <Args extends readonly unknown[], Result>(
-      run: (...args: Args) => Outcome<Result> | Promise<Outcome<Result>>,
-    ) => ({ sends: false, run: kept.afterLoading(run) });
-    const withFriend = <Args extends readonly unknown[], Result>(
-      run: (friend: Friend, ...args: Args) => Outcome<Result> | Promise<Outcome<Result>>,
-    ) =>
-      offline((key: string, ...args: Args) => {
-        const friend = friendIn(circle, key);
-        return friend === undefined ? refuse(texts().noFriend) : run(friend, ...args);
+    const takePats = async (): Promise<void> => {
+      if (!userData.isPersistent || !(await sync.running.ensurePulled())) return;
+      const taken = await server.request("pats.take", {});
+      if (!taken.ok || taken.value === 0) return;
+      await userData.update((transaction) => {
+        const { pats, patCount } = readPats(userData);
+        transaction.set(receivedPats, "all", {
+          pats: [...pats, { atMs: nowMs(), count: taken.value, isRead: false }].slice(
+            -maxRecentPats,
+          ),
+          patCount: patCount + taken.value,
+        });
       });
-
-    const reconnected = (): void => {
-      farFriends.reconnected();
-      courier.reconnected();
     };
-    let stopListening = (): void => {};
+
+    const poll = (): void => {
+      mailbox.invalidate();
+      // Fetching first avoids resending messages whose receipts are waiting.
+      void inbox.fetch().then(outbox.flush).then(takePats);
+    };
+    const onConnectionChange = (): void => {
+      nara.viewChanged();
+      if (server.state() === "disconnected") return;
+      outbox.reconnected();
+      farFriends.refresh();
+      poll();
+    };
+
+    let subscriptions: readonly Cancel[] = [];
     return {
       start() {
-        stopListening = nara.mesh.onChange(reconnected);
-        nara.onPlazaOpen(reconnected);
+        subscriptions = [
+          server.onStateChange(onConnectionChange),
+          server.onMail(inbox.fetch),
+          userData.onChange(outbox.flush),
+          userData.watch(friendships, farFriends.refresh),
+          // Mail may be waiting from friends that a restored backup has just added.
+          userData.watch(friendships, inbox.fetch),
+          nara.every(() => pollIntervalMs, poll),
+        ];
+        onConnectionChange();
         return accept(undefined);
       },
-      stop: () => stopListening(),
+      stop() {
+        for (const cancel of subscriptions) cancel();
+        for (const part of [inbox, outbox, mailbox, farFriends]) part.stop();
+      },
       views: {
         friends: () =>
-          friendsView(circle, {
-            myCard,
-            farFriend: farFriends.of,
-            atMs: nowMs(),
-            postOffice: courier.postOffice(),
-            pushKey: courier.pushKey(),
-          }),
+          friendsView({ userData, conversations, farFriends, mailbox, myCard, nowMs: nowMs() }),
       },
       commands: {
-        ...befriendingCommands(nara, { ...kept, courier, myCard, newToken }),
-        /** Resolves when the letter is on the device. Its state is in `historyWith`. */
-        writeLetter: command({ takes: [keySchema, v.string()], ...withFriend(writeLetter) }),
-        greetFriend: command({
-          takes: [keySchema, v.picklist(["wave", "tease"])],
-          ...withFriend(greet),
-        }),
-        /** Answers the challenge of the friend, or else begins a game. */
-        playWithFriend: command({ takes: [keySchema, v.picklist(hands)], ...withFriend(play) }),
-        /** The oldest first. */
-        historyWith: command({
-          takes: [keySchema],
-          ...withFriend(({ card, history }) =>
-            accept(history.map((one) => momentOf(card.key, one))),
-          ),
-        }),
-        markRead: command({
-          takes: [keySchema, v.picklist(["letters", "others"])],
-          ...withFriend(markRead),
-        }),
-        /** Also deletes the letters. The friend is not told, but its mail is refused. */
-        removeFriend: command({ takes: [keySchema], ...withFriend(remove) }),
-        /** For any nara, by key and name. */
-        mute: command({ takes: [keySchema, shortText, v.boolean()], ...offline(mute) }),
-        markPatsRead: command({
-          takes: [],
-          ...offline(async () => {
-            for (const pats of circle.pats) pats.isRead = true;
-            await save();
-            return accept(undefined);
-          }),
-        }),
-        /** Friends and letters as text, for a backup or another device. It is not encrypted. */
-        packFriends: command({
-          takes: [],
-          ...offline(() => accept(JSON.stringify({ ...circle, push: "" }))),
-        }),
-        /** Adds the result of `packFriends`. */
-        unpackFriends: command({ takes: [v.string()], ...offline(unpackFriends) }),
-        /** Tells the post office how to notify the person; "" for not at all. */
-        setPush: command({
-          takes: [v.pipe(v.string(), v.maxLength(4000))],
-          ...offline((push: string) => {
-            circle.push = push;
-            return changed();
-          }),
-        }),
-        /** While the person looks at the nara, there are no notifications. */
-        setInFront: command({
-          takes: [v.boolean()],
-          ...offline((is: boolean) => {
-            isInFront = is;
-            return accept(undefined);
-          }),
-        }),
+        ...befriendingCommands(nara, { conversations, mailbox, outbox, myCard }),
+        ...conversationCommands(nara, conversations),
       },
     };
   });
 
 export type FriendsService = ReturnType<typeof createFriends>;
+
+function conversationCommands(nara: ServiceContext, conversations: Conversations) {
+  const { userData } = nara;
+  const texts = () => nara.texts().friends;
+
+  const send = (
+    transaction: Transaction,
+    key: string,
+    draft: Pick<FriendMessage, "content" | "hidden">,
+    id = newToken(nara.random),
+  ) => {
+    const atMs = msOf(nara.clock.nowNs());
+    const message = conversations.append(transaction, key, { ...draft, id, atMs });
+    return accept(momentOf(conversations, key, message));
+  };
+
+  const writeLetter = (transaction: Transaction, key: string, written: string) => {
+    const text = cleanText(written).trim();
+    const excess = excessCharacters(text, letterLimit);
+    if (isBlank(text)) return refuse(texts().emptyLetter);
+    if (excess > 0) return refuse(texts().longLetter(letterLimit.characters, excess));
+    return send(transaction, key, { content: { type: "letter", text } });
+  };
+
+  const greet = (transaction: Transaction, key: string, type: "wave" | "tease") => {
+    const { mine, undelivered } = conversations.with(key);
+    const last = mine[type].at(-1);
+    if (last !== undefined && undelivered.has(last)) return refuse(texts().stillOnItsWay);
+    return send(transaction, key, { content: { type } });
+  };
+
+  const play = (transaction: Transaction, key: string, hand: Hand) => {
+    const games = gamesIn(conversations.with(key), key);
+    const open = games.find(({ is }) => is === "my turn");
+    if (open) return send(transaction, key, { content: { type: "answer", game: open.id, hand } });
+    if (games.some(({ is }) => is === "their turn")) return refuse(texts().theirTurn);
+    const [game, hidden] = [newToken(nara.random), { hand, nonce: newToken(nara.random) }];
+    const seal = sealOf(nara.me.publicKey, { game, ...hidden });
+    return send(transaction, key, { content: { type: "challenge", seal }, hidden }, game);
+  };
+
+  const historyWith = (_: Transaction, key: string) =>
+    accept(conversations.with(key).all.map((message) => momentOf(conversations, key, message)));
+
+  const latestLetters = (_: Transaction, key: string, count: number) => {
+    const { mine, theirs } = conversations.with(key);
+    const latest = latestOf([mine.letter, theirs.letter], count);
+    return accept(latest.map((message) => momentOf(conversations, key, message)));
+  };
+
+  const markRead = (transaction: Transaction, key: string, what: "letters" | "others") => {
+    for (const { id, content } of conversations.with(key).unread)
+      if ((content.type === "letter") === (what === "letters"))
+        transaction.set(messageStates, messageRecordId(key, id), "read");
+    return accept(undefined);
+  };
+
+  const removeFriend = (transaction: Transaction, key: string) => {
+    transaction.delete(friendships, key);
+    transaction.delete(profiles, key);
+    transaction.set(sequenceFloors, key, conversations.sequenceOf(key));
+    for (const { id } of conversations.with(key).all)
+      transaction.delete(messages, messageRecordId(key, id));
+    return accept(undefined);
+  };
+
+  const mute = (key: string, name: string, isMuted: boolean) =>
+    userData.transact((transaction) => {
+      if (!isMuted) return accept(transaction.delete(mutedNaras, key));
+      if (userData.entries(mutedNaras).length >= maxMuted)
+        return refuse(texts().tooManyMuted(maxMuted));
+      deleteRequestFrom(userData, transaction, key);
+      return accept(transaction.set(mutedNaras, key, name));
+    });
+
+  const markPatsRead = () =>
+    userData.update((transaction) => {
+      const { pats, patCount } = readPats(userData);
+      const read = pats.map((pat) => ({ ...pat, isRead: true }));
+      if (pats.length > 0) transaction.set(receivedPats, "all", { pats: read, patCount });
+    });
+
+  /** Runs the command in a transaction, or fails if the key is not that of a friend. */
+  const withFriend = <Args extends readonly unknown[], Result>(
+    run: (transaction: Transaction, key: string, ...args: Args) => Outcome<Result>,
+  ) => ({
+    sends: false,
+    run: (key: string, ...args: Args) =>
+      userData.transact((transaction) =>
+        findFriend(userData, key) ? run(transaction, key, ...args) : refuse(texts().noFriend),
+      ),
+  });
+
+  return {
+    /** Succeeds when the device has persisted the letter. Its state is in `historyWith`. */
+    writeLetter: command({ takes: [keySchema, v.string()], ...withFriend(writeLetter) }),
+    greetFriend: command({
+      takes: [keySchema, v.picklist(["wave", "tease"])],
+      ...withFriend(greet),
+    }),
+    /** Answers the friend's challenge, or else starts a game. */
+    playWithFriend: command({ takes: [keySchema, v.picklist(hands)], ...withFriend(play) }),
+    /** All messages, oldest first. */
+    historyWith: command({ takes: [keySchema], ...withFriend(historyWith) }),
+    /** The given number of letters from the end of the conversation, oldest first. */
+    latestLetters: command({
+      takes: [keySchema, v.pipe(v.number(), v.integer(), v.minValue(1))],
+      ...withFriend(latestLetters),
+    }),
+    markRead: command({
+      takes: [keySchema, v.picklist(["letters", "others"])],
+      ...withFriend(markRead),
+    }),
+    /** Also deletes the letters. The friend is not told, but its mail is rejected. */
+    removeFriend: command({ takes: [keySchema], ...withFriend(removeFriend) }),
+    /** Mutes or unmutes any nara, given its key and name. */
+    mute: command({ takes: [keySchema, shortText, v.boolean()], sends: false, run: mute }),
+    markPatsRead: command({ takes: [], sends: false, run: markPatsRead }),
+  };
+}

@@ -5,7 +5,7 @@
 import { compareHands, type Hand } from "../../base/hands.ts";
 import type { GameResult } from "../rock-paper-scissors/games-view.ts";
 import { unseal } from "../rock-paper-scissors/rules.ts";
-import type { Friend, HistoryEntry } from "./circle.ts";
+import { type Conversation, compareMessages, type FriendMessage } from "./conversations.ts";
 
 export type FriendGame = { readonly id: string; readonly atMs: number } & (
   | { readonly is: "my turn" }
@@ -13,30 +13,27 @@ export type FriendGame = { readonly id: string; readonly atMs: number } & (
   | ({ readonly is: "over" } & Omit<GameResult, "name">)
 );
 
-/** The oldest first. */
-export const gamesWith = (friend: Friend): readonly FriendGame[] =>
-  friend.history.flatMap((entry) => gameBegunBy(entry, friend) ?? []);
+/** Oldest first. */
+export const gamesIn = (conversation: Conversation, friendKey: string): readonly FriendGame[] =>
+  [...conversation.mine.challenge, ...conversation.theirs.challenge]
+    .sort(compareMessages)
+    .flatMap((challenge) => gameBegunBy(challenge, conversation, friendKey) ?? []);
 
-/** The move of this type in a game. */
-export function moveIn<Type extends "answer" | "reveal">(
-  { history }: Friend,
-  challenge: HistoryEntry,
-  type: Type,
-) {
-  const isMine = challenge.isMine === (type === "reveal");
-  return history.find(
-    (entry): entry is HistoryEntry & { deed: { type: Type } } =>
-      entry.isMine === isMine &&
-      entry.deed.type === type &&
-      "game" in entry.deed &&
-      entry.deed.game === challenge.id,
+/** The first of these moves that belongs to the game. */
+export const findMove = (moves: readonly FriendMessage[], game: string) =>
+  moves.find(
+    (move): move is FriendMessage & { content: { game: string; hand: Hand } } =>
+      "game" in move.content && move.content.game === game,
   );
-}
 
-function gameBegunBy(challenge: HistoryEntry, friend: Friend): FriendGame | undefined {
-  const { id, deed, hidden } = challenge;
-  if (deed.type !== "challenge") return undefined;
-  const answer = moveIn(friend, challenge, "answer");
+function gameBegunBy(
+  challenge: FriendMessage,
+  conversation: Conversation,
+  friendKey: string,
+): FriendGame | undefined {
+  const { id, content, hidden, isMine } = challenge;
+  if (content.type !== "challenge") return undefined;
+  const answer = findMove(conversation[isMine ? "theirs" : "mine"].answer, id);
   const over = (atMs: number, mine: Hand, theirs: Hand | undefined): FriendGame => {
     const outcome = theirs === undefined ? "forfeited" : compareHands(mine, theirs);
     return { id, atMs, is: "over", mine, theirs, outcome };
@@ -44,11 +41,11 @@ function gameBegunBy(challenge: HistoryEntry, friend: Friend): FriendGame | unde
   if (hidden !== undefined) {
     return answer === undefined
       ? { id, atMs: challenge.atMs, is: "their turn", mine: hidden.hand }
-      : over(answer.atMs, hidden.hand, answer.deed.hand);
+      : over(answer.atMs, hidden.hand, answer.content.hand);
   }
   if (answer === undefined) return { id, atMs: challenge.atMs, is: "my turn" };
-  const reveal = moveIn(friend, challenge, "reveal");
-  return reveal === undefined
-    ? { id, atMs: answer.atMs, is: "being revealed", mine: answer.deed.hand }
-    : over(reveal.atMs, answer.deed.hand, unseal(friend.card.key, deed.seal, reveal.deed));
+  const reveal = findMove(conversation.theirs.reveal, id);
+  return reveal?.content.type === "reveal"
+    ? over(reveal.atMs, answer.content.hand, unseal(friendKey, content.seal, reveal.content))
+    : { id, atMs: answer.atMs, is: "being revealed", mine: answer.content.hand };
 }

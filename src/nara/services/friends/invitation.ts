@@ -3,10 +3,11 @@
  * secret may become a friend. The post office knows only the ticket, from which the secret does not follow.
  */
 import * as v from "valibot";
+import { parseJsonAs, timeSchema, tokenSchema } from "../../base/schemas.ts";
 import { decodeBase64, encodeBase64 } from "../../codec/base64.ts";
 import { sha256Hex } from "../../codec/sha256.ts";
 import { fromUtf8, utf8 } from "../../codec/utf8.ts";
-import { cardSchema, parseAs, timeSchema, tokenSchema } from "./mail.ts";
+import { cardSchema } from "./mail.ts";
 
 export const invitationSchema = v.object({
   from: cardSchema,
@@ -16,7 +17,7 @@ export const invitationSchema = v.object({
 export type Invitation = v.InferOutput<typeof invitationSchema>;
 
 export const ticketOf = (secret: string): string =>
-  secret && sha256Hex(`nara invitation ticket v1\n${secret}`);
+  sha256Hex(`nara invitation ticket v1\n${secret}`);
 
 /** A JSON list in base64url. It has no names of fields, so that its QR code stays small. */
 export function codeOf({ from, secret, expiresAtMs }: Invitation): string {
@@ -39,7 +40,7 @@ export const inviterIn = (code = ""): string | undefined => readInvitation(code.
 export function readInvitation(code: string): Invitation | undefined {
   const base64 = code.replaceAll("-", "+").replaceAll("_", "/");
   const bytes = decodeBase64(base64.padEnd(4 * Math.ceil(base64.length / 4), "="));
-  const fields = parseAs(v.array(v.unknown()), fromUtf8(bytes ?? new Uint8Array())) ?? [];
+  const fields = parseJsonAs(v.array(v.unknown()), fromUtf8(bytes ?? new Uint8Array())) ?? [];
   const [secret, expiresAtMs, key, name, nickname, id, primary, secondary, ...traits] = fields;
   const [agreeableness, sociability, chill] = traits;
   const personality = { agreeableness, sociability, chill };

@@ -3,8 +3,6 @@ import type { TextLimit } from "../../codec/written-text.ts";
 
 /** The bytes are enough for 1,000 characters of any script, or as many flags. */
 export const letterLimit: TextLimit = { characters: 1000, bytes: 8000 };
-/** The longest letter with the card of its sender, sealed, in base64. */
-export const maxSealedBytes = 16_384;
 export const maxFriends = 100;
 /** Invitations that have not expired. */
 export const maxInvitations = 20;
@@ -12,7 +10,4 @@ export const maxInvitations = 20;
 export const maxRequests = 20;
 export const maxMuted = 500;
 
-const dayMs = 86_400_000;
-export const invitationLastsMs = 7 * dayMs;
-/** How long mail waits at the post office. */
-export const mailWaitsMs = 30 * dayMs;
+export const invitationLastsMs = 7 * 86_400_000;

@@ -1,23 +1,23 @@
-/** What friends send to each other. It comes from outside, so each part has a schema. */
+/** The mail that friends exchange. It is untrusted input, so each part has a schema. */
+import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import { hands } from "../../base/hands.ts";
-import { canonicalBase64 } from "../../codec/base64.ts";
+import type { Random } from "../../base/ports.ts";
+import { keySchema, parseJsonAs, timeSchema, tokenSchema } from "../../base/schemas.ts";
+import { apiLimits, type Notice } from "../../base/server-api.ts";
+import { struct, text } from "../../codec/go-types.ts";
+import { plazaLimits } from "../../codec/json-reader.ts";
 import { cleanText, cutText } from "../../codec/written-text.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import { cleanNickname } from "../../identity/nickname.ts";
+import { meshRequest } from "../../runtime/message-patterns.ts";
 import { letterLimit } from "./limits.ts";
-import type { Notice } from "./messages.ts";
 
-/** An Ed25519 key in base64, in the one way in which it can be written. */
-export const keySchema = v.pipe(
-  v.string(),
-  v.regex(/^[A-Za-z0-9+/]{43}=$/, "this is not the key of a nara"),
-  v.transform(canonicalBase64),
-);
-/** 16 random bytes in hex. */
-export const tokenSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/));
-/** Unix milliseconds. */
-export const timeSchema = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(8e15));
+export const newToken = (random: Random): string => bytesToHex(random.bytes(16));
+
+export const maxSequence = Number.MAX_SAFE_INTEGER;
+/** A value of the Lamport clock of a conversation (conversations.ts). */
+export const sequenceSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const colour = v.pipe(v.string(), v.regex(/^(#[0-9A-F]{6})?$/));
 const trait = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
 const hand = v.picklist(hands);
@@ -34,47 +34,40 @@ export const cardSchema = v.object({
 export type NaraCard = v.InferOutput<typeof cardSchema>;
 
 /** What stays in the history of two friends. The id of a challenge is the id of its game. */
-export const deedSchema = v.variant("type", [
+export const contentSchema = v.variant("type", [
   v.object({ type: v.picklist(["accept", "wave", "tease"]) }),
-  v.object({
-    type: v.literal("letter"),
-    text: v.pipe(
-      v.string(),
-      v.transform((text) => cutText(cleanText(text), letterLimit)),
-    ),
-  }),
+  v.object({ type: v.literal("letter"), text: v.string() }),
   v.object({ type: v.literal("challenge"), seal: v.pipe(v.string(), v.length(64)) }),
   v.object({ type: v.literal("answer"), game: tokenSchema, hand }),
   v.object({ type: v.literal("reveal"), game: tokenSchema, hand, nonce: tokenSchema }),
 ]);
-export type FriendDeed = v.InferOutput<typeof deedSchema>;
+export type MessageContent = v.InferOutput<typeof contentSchema>;
 
 const mailSchema = v.object({
   id: tokenSchema,
   atMs: timeSchema,
   from: cardSchema,
-  /** Of the invitation that the sender has accepted, until it has heard from the inviter; else "". */
-  secret: v.union([v.literal(""), tokenSchema]),
+  /** Absent in mail from version 0.2, which ordered conversations by `atMs`. */
+  sequence: v.optional(sequenceSchema),
+  /** See `Friend.secret`. It is "" on the wire when absent. */
+  secret: v.fallback(v.optional(tokenSchema), undefined),
   content: v.variant("type", [
-    deedSchema,
+    contentSchema,
     /** The receiver has stored the mails with these ids. */
     v.object({ type: v.literal("receipt"), ids: v.array(tokenSchema) }),
     /** An invitation for the receiver alone. */
     v.object({ type: v.literal("ask"), secret: tokenSchema, expiresAtMs: timeSchema }),
   ]),
 });
-export type Mail = v.InferOutput<typeof mailSchema>;
+export type Mail = v.InferOutput<typeof mailSchema> & { readonly sequence: number };
 
-/** Undefined if the text is no JSON, or does not fit the schema. */
-export function parseAs<Value>(
-  schema: v.GenericSchema<unknown, Value>,
-  json: string,
-): Value | undefined {
-  const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), schema), json);
-  return parsed.success ? parsed.output : undefined;
+/** Sanitises the text of a letter. Returns undefined if the mail is malformed. */
+export function parseMail(json: string): Mail | undefined {
+  const mail = parseJsonAs(mailSchema, json);
+  if (mail?.content.type === "letter")
+    mail.content.text = cutText(cleanText(mail.content.text), letterLimit);
+  return mail && { ...mail, sequence: mail.sequence ?? mail.atMs };
 }
-
-export const readMail = (json: string): Mail | undefined => parseAs(mailSchema, json);
 
 export const noticeOf: Partial<Record<Mail["content"]["type"], Notice>> = {
   letter: "letter",
@@ -83,3 +76,17 @@ export const noticeOf: Partial<Record<Mail["content"]["type"], Notice>> = {
   answer: "move",
   reveal: "move",
 };
+
+const directOptions = {
+  perMinute: 120,
+  maxAgeMs: 60_000,
+  onError: "drop",
+  alsoOverPlaza: true,
+  limits: { ...plazaLimits, stringBytes: apiLimits.mailBytes },
+} as const;
+
+/** Carries sealed mail to a nara that is online, without a mailbox. The reference has no such message. */
+export const directMail = meshRequest("friends:mail", struct({ sealed: text }), {
+  ...directOptions,
+  answer: meshRequest("friends:taken", struct({}), directOptions),
+});

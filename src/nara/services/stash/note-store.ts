@@ -1,25 +1,47 @@
-/** The sealed copy of the note on the device. Only the soul that has sealed it can read it. */
-import { decodeBase64, encodeBase64 } from "../../codec/base64.ts";
+/**
+ * The note as user data. Each version is its own record, so when two devices edit the note
+ * concurrently, both texts survive until the user saves again (note.ts).
+ */
+import * as v from "valibot";
+import type { Outcome } from "../../base/outcome.ts";
+import { decodeBase64 } from "../../codec/base64.ts";
 import { nonceLength } from "../../identity/seal.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import { type Note, notePlaintext, type OwnNotes, readNote } from "./note.ts";
+import { collection } from "../../user-data/records.ts";
+import type { Migration, UserData } from "../../user-data/user-data.ts";
+import { type Note, type OwnNotes, readNote } from "./note.ts";
 
-type NoteOwner = Pick<ServiceContext, "me" | "seal" | "open">;
+/** The id is `savedAtMs`. */
+export const noteVersions = collection<Note>(
+  "notes",
+  v.object({
+    text: v.string(),
+    savedAtMs: v.number(),
+    replaces: v.exactOptional(v.array(v.number())),
+  }),
+);
 
-/** One line for each note: its nonce and ciphertext in base64. */
-export const sealNotes = ({ note, earlier }: OwnNotes, owner: NoteOwner): string =>
-  [note, earlier]
-    .filter((one) => one !== undefined)
-    .map((one) => owner.seal(notePlaintext(one, owner.me.id)))
-    .map(({ nonce, ciphertext }) => encodeBase64(Uint8Array.from([...nonce, ...ciphertext])))
-    .join("\n");
-
-/** Leaves out what is damaged, or belongs to another nara. */
-export const unsealNotes = (sealed: string, owner: NoteOwner): readonly Note[] =>
-  sealed.split("\n").flatMap((line) => {
-    const bytes = decodeBase64(line) ?? new Uint8Array();
-    const [nonce, ciphertext] = [bytes.subarray(0, nonceLength), bytes.subarray(nonceLength)];
-    const opened = owner.open({ nonce, ciphertext });
-    const read = opened.ok ? readNote(opened.value, owner.me.id, 0) : opened;
-    return read.ok ? read.value : [];
+/** Stores the current versions, and deletes those that the user has replaced. */
+export const storeNotes = (userData: UserData, current: () => OwnNotes): Promise<Outcome<void>> =>
+  userData.update((transaction) => {
+    const { note, earlier } = current();
+    for (const version of [note, earlier])
+      if (version) transaction.set(noteVersions, String(version.savedAtMs), version);
+    for (const savedAtMs of note?.replaces ?? [])
+      transaction.delete(noteVersions, String(savedAtMs));
   });
+
+/** Version 0.2 stored one line for each version: its nonce and ciphertext in base64. */
+export const migrateNotes =
+  (owner: Pick<ServiceContext, "me" | "open">): Migration =>
+  (document, transaction) => {
+    const notes = document.split("\n").flatMap((line) => {
+      const bytes = decodeBase64(line) ?? new Uint8Array();
+      const [nonce, ciphertext] = [bytes.subarray(0, nonceLength), bytes.subarray(nonceLength)];
+      const opened = owner.open({ nonce, ciphertext });
+      const read = opened.ok ? readNote(opened.value, owner.me.id, 0) : opened;
+      return read.ok ? read.value : [];
+    });
+    for (const note of notes) transaction.set(noteVersions, String(note.savedAtMs), note, 0);
+    return notes.length > 0;
+  };

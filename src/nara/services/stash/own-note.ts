@@ -29,12 +29,12 @@ import {
   whyNotFound,
 } from "./note-plan.ts";
 import { maxNoteBytes } from "./note-size.ts";
-import { sealNotes, unsealNotes } from "./note-store.ts";
+import { noteVersions, storeNotes } from "./note-store.ts";
 
 export interface OwnNoteParts {
   readonly nara: Pick<
     ServiceContext,
-    "me" | "mesh" | "clock" | "device" | "random" | "log" | "after" | "open" | "seal"
+    "me" | "mesh" | "clock" | "userData" | "random" | "log" | "after" | "open" | "seal"
   >;
   /** False if nobody can have a note from an earlier run. */
   readonly mayHaveNote: boolean;
@@ -92,37 +92,23 @@ export function createOwnNote(parts: OwnNoteParts) {
 
   // ── The note and the device ────────────────────────────────────────────────────────────────
 
-  const takeCopy = (copy: Note): void => {
+  /** @returns whether the copy has changed the notes */
+  const takeCopy = (copy: Note): boolean => {
     if (notes.note === undefined && phase === "searching") phase = "recovering";
     const before = notes;
     notes = withCopy(notes, copy);
     if (notes.note !== before.note) receivedCopies = 0;
-    if (notes !== before) void storeOnDevice();
+    return notes !== before;
   };
 
-  const importSealed = (text: string): void => {
-    for (const copy of unsealNotes(text, nara)) takeCopy(copy);
+  nara.userData.watch(noteVersions, () => {
+    for (const [, copy] of nara.userData.entries(noteVersions)) takeCopy(copy);
     step();
-  };
+  });
 
-  const deviceKey = `note of ${me.id}`;
-  /** A stored copy that could not be read is never overwritten. */
-  const readableStore = nara.device?.read(deviceKey).then(
-    (text) => {
-      importSealed(text ?? "");
-      return nara.device;
-    },
-    (error) => void nara.log.error(`the stored note cannot be read: ${error}`),
-  );
-  let lastWrite = Promise.resolve(false);
-
-  /** Resolves with whether the device keeps the note. Each write waits for the one before. */
-  const storeOnDevice = (): Promise<boolean> => {
-    lastWrite = lastWrite
-      .then(async () => (await readableStore)?.write(deviceKey, sealNotes(notes, nara)) ?? false)
-      .catch(() => false);
-    return lastWrite;
-  };
+  /** Resolves with whether the device has persisted the note. */
+  const storeOnDevice = async (): Promise<boolean> =>
+    (await storeNotes(nara.userData, () => notes)).ok && nara.userData.isPersistent;
 
   // ── The neighbours ─────────────────────────────────────────────────────────────────────────
 
@@ -208,7 +194,7 @@ export function createOwnNote(parts: OwnNoteParts) {
       nara.log.info(`${from} sent an invalid note: ${copy.refusal}`);
       return { is: "empty", atMs };
     }
-    takeCopy(copy.value);
+    if (takeCopy(copy.value)) void storeOnDevice();
     const version = copy.value.savedAtMs;
     if (version === notes.note?.savedAtMs) parts.onRecovered(++receivedCopies);
     return { is: "holding", version, atMs };
@@ -247,8 +233,6 @@ export function createOwnNote(parts: OwnNoteParts) {
   return {
     note: () => notes.note,
     earlier: () => notes.earlier,
-    exportSealed: () => sealNotes(notes, nara),
-    importSealed,
     isSearching: () => phase === "searching" && link !== "lost",
     situation,
     step,

@@ -69,10 +69,6 @@ export interface Stash {
   note(): Note | undefined;
   /** An older version that the person has not replaced. The next `write` discards it. */
   earlier(): Note | undefined;
-  /** The note and the earlier one as a sealed text, for another device. */
-  exportSealed(): string;
-  /** Takes such a text. The newest note wins. */
-  importSealed(sealed: string): void;
   /** Whether this nara keeps a note for the nara with this name. */
   keepsNoteOf(name: string): boolean;
   figures(): StashFigures;
@@ -212,16 +208,7 @@ export function createStash(parts: StashParts): Stash {
   return {
     service: stash,
     keepsNoteOf,
-    ...forward(
-      stash,
-      "write",
-      "note",
-      "earlier",
-      "exportSealed",
-      "importSealed",
-      "figures",
-      "view",
-    ),
+    ...forward(stash, "write", "note", "earlier", "figures", "view"),
   };
 }
 

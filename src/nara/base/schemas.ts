@@ -1,0 +1,26 @@
+/** Schemas that the server API, mail and user data share. */
+import * as v from "valibot";
+
+/** An Ed25519 public key in canonical base64, so that equal keys are equal strings. */
+export const keySchema = v.pipe(
+  v.string(),
+  v.regex(/^[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=$/, "this is not the key of a nara"),
+);
+/** 16 bytes in hex, usually random. */
+export const tokenSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/));
+/** Unix milliseconds, within the range of `Date`. */
+export const timeSchema = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(8e15));
+
+const minuteOfDay = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1439));
+export const quietHoursSchema = v.nullable(
+  v.object({ fromMinute: minuteOfDay, toMinute: minuteOfDay }),
+);
+
+/** Returns undefined if the text is missing, is not JSON, or does not match the schema. */
+export function parseJsonAs<Value>(
+  schema: v.GenericSchema<unknown, Value>,
+  json: string | undefined,
+): Value | undefined {
+  const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), schema), json);
+  return parsed.success ? parsed.output : undefined;
+}

@@ -1,0 +1,65 @@
+/**
+ * A task that runs on demand and on a schedule, but never concurrently with itself. Requests that
+ * arrive during a run are coalesced into one further run. A failed run is retried with exponential
+ * backoff and jitter.
+ */
+import { errorMessage } from "../base/error-message.ts";
+import type { Cancel } from "../base/ports.ts";
+import type { ServiceContext } from "./service.ts";
+
+export interface BackgroundTask {
+  /** Resolves when a run that started after this call has ended, with whether it succeeded. */
+  run(): Promise<boolean>;
+  /** Prevents further runs. */
+  stop(): void;
+}
+
+const firstRetryMs = 1000;
+const maxRetryMs = 30_000;
+
+/**
+ * @param task resolves with false to be retried
+ * @param intervalMs the delay after a successful run; undefined to wait for the next request
+ */
+export function createBackgroundTask(
+  nara: Pick<ServiceContext, "after" | "random" | "log">,
+  task: () => Promise<boolean>,
+  intervalMs: () => number | undefined = () => undefined,
+): BackgroundTask {
+  let latest = Promise.resolve(true);
+  let isQueued = false;
+  let isStopped = false;
+  let failures = 0;
+  let cancelTimer: Cancel | undefined;
+
+  const retryDelayMs = (): number =>
+    Math.min(firstRetryMs * 2 ** (failures - 1), maxRetryMs) * (0.5 + nara.random.fraction() / 2);
+
+  const runNow = async (): Promise<boolean> => {
+    isQueued = false;
+    if (isStopped) return false;
+    cancelTimer?.();
+    const succeeded = await task().catch((error: unknown) => {
+      nara.log.error(`a background task failed: ${errorMessage(error)}`);
+      return false;
+    });
+    failures = succeeded ? 0 : failures + 1;
+    const delayMs = succeeded ? intervalMs() : retryDelayMs();
+    if (!isStopped && delayMs !== undefined) cancelTimer = nara.after(delayMs, run);
+    return succeeded;
+  };
+
+  const run = (): Promise<boolean> => {
+    if (!isQueued) latest = latest.then(runNow);
+    isQueued = true;
+    return latest;
+  };
+
+  return {
+    run,
+    stop() {
+      isStopped = true;
+      cancelTimer?.();
+    },
+  };
+}

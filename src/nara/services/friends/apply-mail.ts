@@ -1,0 +1,98 @@
+/**
+ * Applies incoming mail to the user data. Only friends can write, and only a valid invitation makes a
+ * sender a friend. Applying the same mail twice has no further effect.
+ */
+import { sha256Hex } from "../../codec/sha256.ts";
+import type { Transaction, UserData } from "../../user-data/user-data.ts";
+import {
+  deleteRequestFrom,
+  findFriend,
+  friendRequests,
+  friendships,
+  invitations,
+  isMuted,
+  listFriends,
+  listRequests,
+  profiles,
+  redemptions,
+} from "./contacts.ts";
+import {
+  type Conversations,
+  messageRecordId,
+  messageStates,
+  messages,
+  sequenceFloors,
+} from "./conversations.ts";
+import { findMove } from "./games.ts";
+import { maxFriends, maxRequests } from "./limits.ts";
+import type { Mail } from "./mail.ts";
+
+export interface MailContext {
+  readonly userData: UserData;
+  readonly conversations: Conversations;
+  readonly transaction: Transaction;
+  /** When the server received the mail, or else this nara. Unix milliseconds. */
+  readonly receivedAtMs: number;
+}
+
+/**
+ * @param mail its signature and the name of its sender must have been verified
+ * @returns whether the sender is owed a receipt, which is also the case for a duplicate
+ */
+export function applyMail(mail: Mail, context: MailContext): boolean {
+  const { userData, conversations, transaction, receivedAtMs } = context;
+  const { id, from, content, sequence } = mail;
+  if (content.type === "ask") {
+    if (isMuted(userData, from.key)) return false;
+    const others = listRequests(userData).filter((request) => request.from.key !== from.key);
+    const request = { from, secret: content.secret, expiresAtMs: content.expiresAtMs };
+    transaction.set(friendRequests, "all", [...others, request].slice(-maxRequests));
+    return false;
+  }
+  if (!findFriend(userData, from.key) && !redeemInvitation(mail, context)) return false;
+  transaction.set(profiles, from.key, from);
+  const { byId, theirs } = conversations.with(from.key);
+  if (content.type === "receipt") {
+    for (const delivered of content.ids.filter((messageId) => byId.get(messageId)?.isMine))
+      transaction.set(messageStates, messageRecordId(from.key, delivered), "delivered");
+    if (sequence > conversations.sequenceOf(from.key))
+      transaction.set(sequenceFloors, from.key, sequence);
+    return false;
+  }
+  // A player cannot change a move by sending another one.
+  if (byId.has(id) || ("game" in content && findMove(theirs[content.type], content.game)))
+    return true;
+  const message = { sequence, atMs: Math.min(mail.atMs, receivedAtMs), isMine: false, content };
+  transaction.set(messages, messageRecordId(from.key, id), message);
+  if (content.type === "answer") revealHand(mail, content.game, context);
+  return true;
+}
+
+/** @returns whether the sender has become a friend */
+function redeemInvitation({ from, secret }: Mail, context: MailContext): boolean {
+  const { userData, transaction, receivedAtMs } = context;
+  const invitation = secret === undefined ? undefined : userData.get(invitations, secret);
+  const redemption = `${secret} ${from.key}`;
+  const isValid =
+    invitation !== undefined &&
+    receivedAtMs <= invitation.expiresAtMs &&
+    (invitation.askedKey ?? from.key) === from.key &&
+    !userData.get(redemptions, redemption);
+  if (!isValid || listFriends(userData).length >= maxFriends) return false;
+  transaction.set(redemptions, redemption, true);
+  transaction.set(friendships, from.key, { card: from, sinceMs: receivedAtMs });
+  deleteRequestFrom(userData, transaction, from.key);
+  for (const [id, { askedKey }] of userData.entries(invitations))
+    if (askedKey === from.key) transaction.delete(invitations, id);
+  return true;
+}
+
+function revealHand({ from, sequence }: Mail, game: string, context: MailContext): void {
+  const { conversations, transaction, receivedAtMs: atMs } = context;
+  const hidden = conversations.with(from.key).byId.get(game)?.hidden;
+  if (hidden === undefined) return;
+  // The id is deterministic, so two devices that receive the same answer create the same message.
+  const id = sha256Hex(`reveal ${hidden.nonce}`).slice(0, 32);
+  const content = { type: "reveal", game, ...hidden } as const;
+  conversations.append(transaction, from.key, { id, atMs, content }, sequence);
+}

@@ -1,0 +1,52 @@
+/** Exports and imports all user data, for backup files. Also migrates the formats of version 0.2. */
+import * as v from "valibot";
+import { accept, refuse } from "../../base/outcome.ts";
+import { parseJsonAs } from "../../base/schemas.ts";
+import { service } from "../../runtime/service.ts";
+import { command } from "../../runtime/service-api.ts";
+import { recordSchema } from "../../user-data/records.ts";
+import { migrateFriends } from "../friends/migration.ts";
+import { migrateNotes } from "../stash/note-store.ts";
+
+const snapshotSchema = v.union([
+  v.object({ owner: v.string(), records: v.array(recordSchema) }),
+  // Version 0.2.
+  v.object({ sealedNote: v.string(), friends: v.string() }),
+]);
+
+export const createBackup = () =>
+  service("backup", [], (nara) => {
+    const { userData, me } = nara;
+    userData.addMigration(`friends of ${me.publicKey}`, migrateFriends);
+    userData.addMigration(`note of ${me.id}`, migrateNotes(nara));
+
+    const exportUserData = () =>
+      userData.transact(() => {
+        const records = [...userData.records.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
+        return accept(JSON.stringify({ owner: me.publicKey, records }));
+      });
+
+    const importUserData = (json: string) => {
+      const { damagedBackup, foreignBackup } = nara.texts().userData;
+      const snapshot = parseJsonAs(snapshotSchema, json);
+      if (snapshot === undefined) return refuse(damagedBackup);
+      if ("records" in snapshot) {
+        const isMine = snapshot.owner === me.publicKey;
+        return isMine ? userData.merge(snapshot.records) : refuse(foreignBackup);
+      }
+      return userData.transact((transaction) => {
+        migrateNotes(nara)(snapshot.sealedNote, transaction);
+        const isValid = migrateFriends(snapshot.friends, transaction);
+        return isValid ? accept(undefined) : refuse(damagedBackup);
+      });
+    };
+
+    return {
+      commands: {
+        /** Returns one line of unencrypted JSON, without the soul. Equal data gives equal text. */
+        exportUserData: command({ takes: [], sends: false, run: exportUserData }),
+        /** Merges an export, so an old one never undoes a later change. */
+        importUserData: command({ takes: [v.string()], sends: false, run: importUserData }),
+      },
+    };
+  });

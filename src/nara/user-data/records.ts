@@ -1,0 +1,65 @@
+/**
+ * User data is a last-writer-wins map of small records, which is a state-based CRDT: merging is
+ * commutative, associative and idempotent (docs/explanation/sync.md). A deletion leaves a tombstone.
+ * The device, the server's encrypted copy and the backup file all contain the same records.
+ */
+import * as v from "valibot";
+import { sha256Hex } from "../codec/sha256.ts";
+import { utf8Length } from "../codec/utf8.ts";
+
+/** A named set of records with one schema. Each feature declares its own. */
+export interface Collection<Value> {
+  /** Part of the stored format. It must not contain a slash. */
+  readonly name: string;
+  readonly schema: v.GenericSchema<unknown, Value>;
+  /** Its records appear without any action of the user, so they do not turn sync on. */
+  readonly isAutomatic?: boolean;
+}
+
+export const collection = <Value>(
+  name: string,
+  schema: v.GenericSchema<unknown, Value>,
+  options?: Pick<Collection<Value>, "isAutomatic">,
+): Collection<Value> => ({ name, schema, ...options });
+
+/** The size of a record's JSON in UTF-8. Every record must fit into one segment. */
+export const maxRecordBytes = 60 * 1024;
+const timestampDigits = 12;
+
+/** Values are validated when they are read, so records from a newer version pass through unchanged. */
+export const recordSchema = v.object({
+  /** `COLLECTION/ID`. */
+  key: v.pipe(v.string(), v.includes("/")),
+  /**
+   * A hybrid logical timestamp in milliseconds, followed by a hash of the value to break ties, both
+   * in hex. Versions are compared as strings.
+   */
+  version: v.pipe(v.string(), v.regex(/^[0-7][0-9a-f]{19}$/)),
+  /** Null is a tombstone. */
+  value: v.unknown(),
+});
+export type DataRecord = Readonly<v.InferOutput<typeof recordSchema>>;
+
+export function createRecord(key: string, value: unknown, timestampMs: number): DataRecord {
+  const timestamp = Math.floor(timestampMs).toString(16).padStart(timestampDigits, "0");
+  return { key, version: timestamp + sha256Hex(JSON.stringify(value)).slice(0, 8), value };
+}
+
+export const recordKey = ({ name }: Collection<unknown>, id: string): string => `${name}/${id}`;
+
+export function splitKey(key: string): [collection: string, id: string] {
+  const slash = key.indexOf("/");
+  return [key.slice(0, slash), key.slice(slash + 1)];
+}
+
+export const timestampMsOf = ({ version }: DataRecord): number =>
+  Number.parseInt(version.slice(0, timestampDigits), 16);
+
+export const recordBytes = (record: DataRecord): number => utf8Length(JSON.stringify(record));
+
+export const supersedes = (record: DataRecord, current: DataRecord | undefined): boolean =>
+  current === undefined || record.version > current.version;
+
+/** Has the single id `enabled`, which is absent until the user first names or makes something. */
+export const syncSetting = collection("sync", v.boolean(), { isAutomatic: true });
+export const syncSettingKey = recordKey(syncSetting, "enabled");

@@ -1,0 +1,249 @@
+/**
+ * This device's replica of the user data (records.ts). All records are cached in memory, and each is
+ * one entry in the `DeviceStore`, so the cost of a write does not depend on how much is stored.
+ *
+ * Invariants:
+ * - A change becomes visible only after the device has persisted it.
+ * - Transactions and merges run one at a time, and only after the stored records have been loaded.
+ */
+import * as v from "valibot";
+import type { DeviceStore } from "../base/device-store.ts";
+import { errorMessage } from "../base/error-message.ts";
+import { createListeners } from "../base/listeners.ts";
+import { msOf } from "../base/nanoseconds.ts";
+import { accept, type Outcome, refuse } from "../base/outcome.ts";
+import type { Cancel, Clock } from "../base/ports.ts";
+import { parseJsonAs } from "../base/schemas.ts";
+import type { CurrentTexts } from "../base/texts.ts";
+import {
+  type Collection,
+  createRecord,
+  type DataRecord,
+  maxRecordBytes,
+  recordBytes,
+  recordKey,
+  recordSchema,
+  splitKey,
+  supersedes,
+  syncSettingKey,
+  timestampMsOf,
+} from "./records.ts";
+
+/** Collects changes that are persisted atomically. Reads do not see them until then. */
+export interface Transaction {
+  /** @param timestampMs only for migrated data, which must lose against every later change */
+  set<Value>(
+    collection: Collection<Value>,
+    id: string,
+    value: NoInfer<Value>,
+    timestampMs?: number,
+  ): void;
+  delete(collection: Collection<unknown>, id: string, timestampMs?: number): void;
+  /** Writes a value that is neither synced nor exported, such as a cache. Undefined deletes it. */
+  setLocal(name: string, value: string | undefined): void;
+}
+
+/** Converts a stored document of an older version to records. Returns false if it is damaged. */
+export type Migration = (document: string, transaction: Transaction) => boolean;
+
+/** Errors are sentences for the user. */
+export interface UserData {
+  /** False if the nara has no `DeviceStore`, so that the records are in memory only. */
+  readonly isPersistent: boolean;
+  /** Loads the stored records once. After a failure, the next call tries again. */
+  load(): Promise<Outcome<void>>;
+  /** Undefined if the record is absent, deleted or invalid. Do not mutate the value. */
+  get<Value>(collection: Collection<Value>, id: string): Value | undefined;
+  /** In no particular order. */
+  entries<Value>(collection: Collection<Value>): [id: string, value: Value][];
+  /** Includes the ids of deleted records. */
+  ids(collection: Collection<unknown>): string[];
+  readonly local: ReadonlyMap<string, string>;
+  /** Runs a transaction. Nothing is written if `run` returns an error. */
+  transact<Result>(run: (transaction: Transaction) => Outcome<Result>): Promise<Outcome<Result>>;
+  /** Runs a transaction that has no result of its own. */
+  update(run: (transaction: Transaction) => void): Promise<Outcome<void>>;
+  /** Calls `listener` with the ids that were loaded, changed here, or merged from elsewhere. */
+  watch(collection: Collection<unknown>, listener: (ids: readonly string[]) => void): Cancel;
+  /** Converts and deletes an entry of the `DeviceStore` during `load`. */
+  addMigration(deviceKey: string, migration: Migration): void;
+
+  /** All records by key, including tombstones, for replication and backups. */
+  readonly records: ReadonlyMap<string, DataRecord>;
+  merge(records: readonly DataRecord[]): Promise<Outcome<void>>;
+  onChange(listener: (changed: readonly DataRecord[]) => void): Cancel;
+}
+
+export interface UserDataDeps {
+  readonly device: DeviceStore | undefined;
+  /** Base64. */
+  readonly publicKey: string;
+  readonly clock: Pick<Clock, "nowNs">;
+  readonly texts: CurrentTexts;
+  warn(text: string): void;
+}
+
+type Entry = readonly [key: string, value: string | undefined];
+
+/** The prefix of all keys that a nara writes to the `DeviceStore`. */
+export const devicePrefixOf = (publicKey: string): string => `data of ${publicKey} `;
+
+export function createUserData({ device, publicKey, clock, texts, warn }: UserDataDeps): UserData {
+  const recordPrefix = `${devicePrefixOf(publicKey)}record `;
+  const localPrefix = `${devicePrefixOf(publicKey)}local `;
+  const records = new Map<string, DataRecord>();
+  const idsByCollection = new Map<string, Set<string>>();
+  const parsedValues = new WeakMap<DataRecord, unknown>();
+  const local = new Map<string, string>();
+  const migrations = new Map<string, Migration>();
+  const changes = createListeners<readonly DataRecord[]>();
+  let isLoaded = false;
+  let queue: Promise<unknown> = Promise.resolve();
+
+  const publish = (changed: readonly DataRecord[]): void => {
+    for (const record of changed) {
+      const [name, id] = splitKey(record.key);
+      records.set(record.key, record);
+      idsByCollection.set(name, (idsByCollection.get(name) ?? new Set()).add(id));
+    }
+    if (changed.length > 0) changes.notify(changed);
+  };
+
+  /** Persists the records that win the merge, together with other entries of the device. */
+  const commit = async (
+    incoming: readonly DataRecord[],
+    otherEntries: readonly Entry[] = [],
+  ): Promise<Outcome<void>> => {
+    const winners = new Map<string, DataRecord>();
+    for (const record of incoming) {
+      if (!supersedes(record, winners.get(record.key) ?? records.get(record.key))) continue;
+      if (recordBytes(record) > maxRecordBytes) return refuse(texts().userData.tooLarge);
+      winners.set(record.key, record);
+    }
+    const entries = [...winners]
+      .map(([key, record]): Entry => [recordPrefix + key, JSON.stringify(record)])
+      .concat(otherEntries);
+    try {
+      if (entries.length > 0) await device?.write(entries);
+    } catch (error) {
+      warn(`cannot write user data: ${errorMessage(error)}`);
+      return refuse(texts().userData.writeFailed);
+    }
+    cacheLocal(otherEntries);
+    publish([...winners.values()]);
+    return accept(undefined);
+  };
+
+  const cacheLocal = (entries: Iterable<Entry>): void => {
+    for (const [key, value] of entries) {
+      if (!key.startsWith(localPrefix)) continue;
+      if (value === undefined) local.delete(key.slice(localPrefix.length));
+      else local.set(key.slice(localPrefix.length), value);
+    }
+  };
+
+  const begin = () => {
+    const staged = new Map<string, DataRecord>();
+    const entries: Entry[] = [];
+    const set = (collection: Collection<unknown>, id: string, value: unknown, atMs?: number) => {
+      const key = recordKey(collection, id);
+      const current = staged.get(key) ?? records.get(key);
+      if (atMs === undefined && JSON.stringify(current?.value ?? null) === JSON.stringify(value))
+        return;
+      // A change always supersedes the version that this device has seen, even if its clock is behind.
+      const nextMs = Math.max(msOf(clock.nowNs()), current ? timestampMsOf(current) + 1 : 0);
+      staged.set(key, createRecord(key, value, atMs ?? nextMs));
+      // The timestamp 0 makes this a default, which loses against a choice made on any device.
+      if (!collection.isAutomatic && !staged.has(syncSettingKey))
+        staged.set(syncSettingKey, createRecord(syncSettingKey, true, 0));
+    };
+    const transaction: Transaction = {
+      set,
+      delete: (collection, id, timestampMs) => set(collection, id, null, timestampMs),
+      setLocal: (name, value) => void entries.push([localPrefix + name, value]),
+    };
+    return {
+      transaction,
+      commit: (...more: Entry[]) => commit([...staged.values()], [...entries, ...more]),
+    };
+  };
+
+  const loadFrom = async (store: DeviceStore): Promise<Outcome<void>> => {
+    const entries = [...(await store.list(devicePrefixOf(publicKey)))];
+    const stored = entries.filter(([key]) => key.startsWith(recordPrefix));
+    const valid = stored.flatMap(([, json]) => parseJsonAs(recordSchema, json) ?? []);
+    if (valid.length < stored.length) warn(`${stored.length - valid.length} records are damaged`);
+    cacheLocal(entries);
+    publish(valid.filter((record) => supersedes(record, records.get(record.key))));
+    for (const [key, migrate] of migrations) {
+      const document = new Map(await store.list(key)).get(key);
+      if (document === undefined) continue;
+      const batch = begin();
+      if (!migrate(document, batch.transaction)) {
+        warn(`the entry "${key}" is damaged, and was not migrated`);
+        continue;
+      }
+      const committed = await batch.commit([key, undefined]);
+      if (!committed.ok) return committed;
+    }
+    return accept(undefined);
+  };
+
+  const exclusively = <Result>(task: () => Promise<Outcome<Result>>): Promise<Outcome<Result>> => {
+    const result = queue.then(async () => {
+      if (isLoaded || device === undefined) return task();
+      const loaded = await loadFrom(device).catch((error: unknown) => {
+        warn(`cannot read user data: ${errorMessage(error)}`);
+        return refuse(texts().userData.readFailed);
+      });
+      isLoaded = loaded.ok;
+      return loaded.ok ? task() : loaded;
+    });
+    queue = result.catch(() => {});
+    return result;
+  };
+
+  const transact: UserData["transact"] = (run) =>
+    exclusively(async () => {
+      const batch = begin();
+      const result = run(batch.transaction);
+      const committed = result.ok ? await batch.commit() : result;
+      return committed.ok ? result : committed;
+    });
+
+  const get = <Value>(collection: Collection<Value>, id: string): Value | undefined => {
+    const record = records.get(recordKey(collection, id));
+    if (record === undefined || record.value === null) return undefined;
+    if (!parsedValues.has(record)) {
+      const parsed = v.safeParse(collection.schema, record.value);
+      parsedValues.set(record, parsed.success ? parsed.output : undefined);
+    }
+    return parsedValues.get(record) as Value | undefined;
+  };
+  const ids: UserData["ids"] = ({ name }) => [...(idsByCollection.get(name) ?? [])];
+
+  return {
+    isPersistent: device !== undefined,
+    load: () => exclusively(async () => accept(undefined)),
+    get,
+    ids,
+    entries: <Value>(collection: Collection<Value>) =>
+      ids(collection).flatMap((id): [string, Value][] => {
+        const value = get(collection, id);
+        return value === undefined ? [] : [[id, value]];
+      }),
+    local,
+    transact,
+    update: (run) => transact((transaction) => accept(void run(transaction))),
+    watch: (collection, listener) =>
+      changes.add((changed) => {
+        const prefix = recordKey(collection, "");
+        const matching = changed.filter(({ key }) => key.startsWith(prefix));
+        if (matching.length > 0) listener(matching.map(({ key }) => key.slice(prefix.length)));
+      }),
+    addMigration: (deviceKey, migration) => void migrations.set(deviceKey, migration),
+    records,
+    merge: (incoming) => exclusively(() => commit(incoming)),
+    onChange: changes.add,
+  };
+}
