@@ -39,7 +39,7 @@ export interface NaraOptions<Own = never> {
   readonly name?: string;
   /** The code of an invitation. A new nara then joins the village of the inviter. It still has to accept. */
   readonly invitation?: string;
-  /** Keeps friends, letters and a sealed copy of the note while the program does not run. */
+  /** Persists the user data locally. Without it, the data is restored from the server at each start. */
   readonly device?: DeviceStore;
   /** Your own services. Their parts of the view and their commands are added to the nara. */
   readonly services?: readonly Own[];
@@ -60,11 +60,13 @@ export interface NaraControls<View> extends Pick<Nara, "name" | "start" | "stash
   stop(): Promise<void>;
 }
 
-/** @throws if the address or the soul is invalid, or the name of a command is taken */
+/** @throws if the address, the soul or the device is invalid, or the name of a command is taken */
 export async function createNara<Own extends Service = never>(
   options: NaraOptions<Own>,
 ): Promise<LibraryNara<Own>> {
   const { server, soul, name = "", services = [], device } = options;
+  if (device !== undefined && typeof device.list !== "function")
+    throw new TypeError("device must have list(prefix) and write(entries); see DeviceStore");
   const clock = createSystemClock();
   const random = createSystemRandom();
   const found =

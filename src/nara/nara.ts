@@ -109,7 +109,7 @@ export interface Nara extends MemoryOwner, ServiceCommands {
    * for people.
    */
   readonly stash: Pick<Stash, "note" | "earlier"> & {
-    /** Resolves when the device or a confidant keeps the note. */
+    /** Succeeds when the device has persisted the note or, without a device, a confidant has it. */
     write(text: string): Promise<Outcome<void>>;
   };
   /** Undefined while it is off. */
@@ -309,13 +309,7 @@ export function createNara(parts: NaraParts): Nara {
       return { startTimeS, restarts, lastRestartS, totalUptimeS };
     },
     stash: {
-      async write(text) {
-        const refused = refusalIfReadOnly();
-        if (refused !== undefined) return refused;
-        const written = await services.stash.write(text, "device");
-        // The refusals of the stash are those of the reference's web API.
-        return written.ok ? written : refuse(texts().refusals.nobodyKeepsNote);
-      },
+      write: async (text) => refusalIfReadOnly() ?? services.stash.write(text, "device"),
       note: services.stash.note,
       earlier: services.stash.earlier,
     },

@@ -1,4 +1,4 @@
-/** The sealed copy of the note on the device (docs/explanation/stash.md). */
+/** The copy of the note on the device (docs/explanation/stash.md). */
 import { expect, test } from "vitest";
 import type { DeviceStore } from "../../src/nara/base/device-store.ts";
 import type { Nara } from "../../src/nara/nara.ts";
@@ -50,9 +50,8 @@ test("without any neighbour, a note is saved and is there at the next start", as
   expect(textsOf(await open(laptop, 0.1))).toEqual(["feed the cat", undefined]);
 });
 
-test("the device has only a sealed text, which another soul cannot read", async () => {
-  const { alice, laptop, join, clock } = await saveOnLaptop();
-  expect(atob((await laptop.read(`note of ${alice.runtime.me.id}`)) ?? "")).not.toContain("fern");
+test("another nara on the same device does not get the note", async () => {
+  const { laptop, join, clock } = await saveOnLaptop();
   const other = join("erin", { deviceStore: laptop });
   await clock.pass({ seconds: 1 });
   expect(other.stash.note()).toBeUndefined();
@@ -87,30 +86,28 @@ test("if two devices have changed the note, both texts stay until the person sav
 test("a save before the device has answered does not destroy the stored note", async () => {
   const { alice, confidants, laptop, open, stop, save, clock } = await saveOnLaptop();
   await stop(alice, ...confidants);
-  const read = (key: string) =>
-    new Promise<void>((resolve) => clock.after(5000, resolve)).then(() => laptop.read(key));
-  const hurried = await open({ ...laptop, read }, 1);
+  const list = (key: string) =>
+    new Promise<void>((resolve) => clock.after(5000, resolve)).then(() => laptop.list(key));
+  const hurried = await open({ ...laptop, list }, 1);
   await save(hurried, "milk");
   await stop(hurried);
   expect(textsOf(await open(laptop, 0.1))).toEqual(["milk", "water the fern"]);
 });
 
-test("if the device fails, confidants keep the note, and without them a save is refused", async () => {
-  const { alice, confidants, open, stop, save } = await saveOnLaptop();
+test("if the device fails, confidants still return the note, but a save is an error", async () => {
+  const { alice, open, stop, save } = await saveOnLaptop();
   await stop(alice);
   const fail = () => Promise.reject(new Error("no disk"));
-  const again = await open({ read: fail, write: fail }, 15);
+  const again = await open({ list: fail, write: fail }, 15);
   expect(again.stash.note()?.text).toBe("water the fern");
-  expect(await save(again, "milk")).toMatchObject({ ok: true });
-  await stop(...confidants);
-  expect(await save(again, "bread")).toMatchObject({ ok: false });
+  expect(await save(again, "milk")).toMatchObject({ ok: false });
 });
 
 test("a damaged copy on the device is replaced by that of the confidants", async () => {
   const { alice, confidants, open, stop } = await saveOnLaptop();
   await stop(alice);
   const damaged = createMemoryDevice();
-  await damaged.write(`note of ${alice.runtime.me.id}`, "not a note");
+  await damaged.write([[`note of ${alice.runtime.me.id}`, "not a note"]]);
   await stop(await open(damaged, 15), ...confidants);
   expect(textsOf(await open(damaged, 0.1))).toEqual(["water the fern", undefined]);
 });

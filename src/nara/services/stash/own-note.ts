@@ -34,7 +34,7 @@ import { noteVersions, storeNotes } from "./note-store.ts";
 export interface OwnNoteParts {
   readonly nara: Pick<
     ServiceContext,
-    "me" | "mesh" | "clock" | "userData" | "random" | "log" | "after" | "open" | "seal"
+    "me" | "mesh" | "clock" | "userData" | "texts" | "random" | "log" | "after" | "open" | "seal"
   >;
   /** False if nobody can have a note from an earlier run. */
   readonly mayHaveNote: boolean;
@@ -106,9 +106,7 @@ export function createOwnNote(parts: OwnNoteParts) {
     step();
   });
 
-  /** Resolves with whether the device has persisted the note. */
-  const storeOnDevice = async (): Promise<boolean> =>
-    (await storeNotes(nara.userData, () => notes)).ok && nara.userData.isPersistent;
+  const storeOnDevice = () => storeNotes(nara.userData, () => notes);
 
   // ── The neighbours ─────────────────────────────────────────────────────────────────────────
 
@@ -237,17 +235,19 @@ export function createOwnNote(parts: OwnNoteParts) {
     situation,
     step,
 
-    /** @param enough with `device`, it waits for a confidant only if the device cannot keep the note */
+    /** @param enough with `device`, the result is that of the device, and errors are sentences for the user */
     async write(text: string, enough?: "device"): Promise<Outcome<void>> {
       if (utf8Length(text) > maxNoteBytes) {
         return refuse(`a note may have at most ${maxNoteBytes} bytes`);
       }
       notes = withText(notes, text, msOf(clock.nowNs()));
       if (phase === "recovering") phase = "settled";
-      const isOnDevice = storeOnDevice();
+      const stored = storeOnDevice();
       step();
       const isWithConfidant = firstConfidant();
-      return enough === "device" && (await isOnDevice) ? accept(undefined) : isWithConfidant;
+      if (enough !== "device") return isWithConfidant;
+      if (nara.userData.isPersistent || (await isWithConfidant).ok) return stored;
+      return refuse(nara.texts().refusals.nobodyKeepsNote);
     },
 
     /** Only during the recovery, a copy without a request makes its sender a confidant. */
