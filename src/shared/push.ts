@@ -1,26 +1,10 @@
-/** What the page, the server and the service worker tell each other for notifications. Both texts are JSON. */
-import type { QuietHours } from "../nara/identity/manners.ts";
-import type { Notice } from "../nara/services/friends/messages.ts";
+import type { Notice } from "../nara/base/server-api.ts";
 
-/** From the page to the server, as `push` of the mailbox. */
-export interface PushWish {
-  /** From `PushSubscription.toJSON` (Push API §8). */
-  readonly subscription: PushSubscriptionText;
-  readonly quietHours: QuietHours | null;
-  /** Of the quiet hours, such as "Europe/Madrid". */
-  readonly timeZone: string;
-  readonly language: string;
-}
-
-export interface PushSubscriptionText {
-  readonly endpoint: string;
-  readonly keys: { readonly p256dh: string; readonly auth: string };
-}
-
-/** From the server to the service worker. It is encrypted, so the push service cannot read it (RFC 8291). */
-export interface PushedNews {
+/** The JSON that the server sends to the service worker. The push service cannot read it (RFC 8291). */
+export interface PushPayload {
   readonly notice: Notice;
-  readonly from: { readonly key: string; readonly name: string };
+  /** Has no key if the sender has used an invitation and is not a friend yet. */
+  readonly from: { readonly key?: string | undefined; readonly name: string };
   readonly toKey: string;
   readonly language: string;
 }

@@ -11,8 +11,9 @@ export const notifications = {
     "not-installed": "To hear when a friend writes, first put your nara on the home screen.",
     unsupported: "This browser cannot show notifications for this page.",
     denied: "This browser blocks notifications for this page. You can allow them in its settings.",
-    "no-post-office": "Notifications need a connection to a server with a post office.",
+    "no-server": "Notifications need a connection to a server that supports them.",
   },
+  overQuota: "The server cannot add this device right now. Your nara will try again later.",
   notAllowed: "You have not allowed notifications, so they stay off.",
   failed: "This browser could not turn on notifications. Try again in a minute.",
   titles: {

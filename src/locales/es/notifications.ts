@@ -13,9 +13,9 @@ export const notifications: typeof english.notifications = {
     unsupported: "Este navegador no puede mostrar notificaciones de esta página.",
     denied:
       "Este navegador bloquea las notificaciones de esta página. Puedes permitirlas en sus ajustes.",
-    "no-post-office":
-      "Las notificaciones necesitan conexión con un servidor con oficina de correos.",
+    "no-server": "Las notificaciones necesitan conexión con un servidor que las admita.",
   },
+  overQuota: "El servidor no puede añadir este dispositivo ahora. Tu nara lo intentará más tarde.",
   notAllowed: "No has permitido las notificaciones, así que siguen desactivadas.",
   failed: "Este navegador no pudo activar las notificaciones. Inténtalo de nuevo en un minuto.",
   titles: {

@@ -8,7 +8,7 @@
 import * as v from "valibot";
 import type { Outcome } from "./outcome.ts";
 import type { Cancel } from "./ports.ts";
-import { keySchema, timeSchema, tokenSchema } from "./schemas.ts";
+import { keySchema, quietHoursSchema, timeSchema, tokenSchema } from "./schemas.ts";
 
 export const apiLimits = {
   /** Base64 characters of one sealed mail: the longest letter plus the card of its sender. */
@@ -25,6 +25,8 @@ export const apiLimits = {
   segmentBytes: 96 * 1024,
   /** The sync quota of one user. */
   segments: 256,
+  /** Push subscriptions of one user. A further one evicts the least recently used. */
+  pushDevices: 8,
 };
 
 const upTo = <Item extends v.GenericSchema>(maxLength: number, item: Item) =>
@@ -51,6 +53,19 @@ export type Notice = (typeof notices)[number];
  */
 export const sendResults = ["sent", "full", "no-mailbox", "rejected"] as const;
 export type SendResult = (typeof sendResults)[number];
+
+const pushEndpoint = text(2048);
+export const pushDeviceSchema = v.object({
+  /** From `PushSubscription.toJSON` (Push API §8). */
+  subscription: v.object({
+    endpoint: pushEndpoint,
+    keys: v.object({ p256dh: text(100), auth: text(100) }),
+  }),
+  /** For the quiet hours, such as "Europe/Madrid". */
+  timeZone: text(64),
+  language: text(35),
+});
+export type PushDevice = v.InferOutput<typeof pushDeviceSchema>;
 
 export const apiMethods = {
   /** Creates or replaces the list of who may write to the caller. */
@@ -114,6 +129,17 @@ export const apiMethods = {
   "recovery.set": {
     params: v.object({ id: sha256, wrappedSoul: v.nullable(base64(1024)) }),
     result: empty,
+  },
+
+  /** Removes subscriptions, then adds or renews one. The quiet hours apply to all devices. */
+  "push.update": {
+    params: v.object({
+      unsubscribe: upTo(apiLimits.pushDevices, pushEndpoint),
+      subscribe: v.optional(pushDeviceSchema),
+      quietHours: v.optional(quietHoursSchema),
+    }),
+    /** `serverKey` is the VAPID public key. `error` says why `subscribe` will not be notified. */
+    result: v.object({ serverKey: v.string(), error: v.optional(v.picklist(["gone", "quota"])) }),
   },
 
   /** Returns the proven owners of these names, in any village. Unknown names are left out. */

@@ -5,6 +5,7 @@
 
 import type { CommandsOf, ViewsOf } from "../runtime/service-api.ts";
 import type { FriendsService } from "./friends/friends.ts";
+import { createNotifications } from "./notifications/notifications.ts";
 import type { Postcards } from "./postcards/postcards.ts";
 import { createRockPaperScissors } from "./rock-paper-scissors/rock-paper-scissors.ts";
 import type { Social } from "./social/social.ts";
@@ -28,6 +29,7 @@ export const listServices = (connected: {
     connected.friends,
     // These need only their context.
     createBackup(),
+    createNotifications(),
     createRockPaperScissors(),
   ] as const;
 

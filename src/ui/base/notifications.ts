@@ -1,11 +1,11 @@
 /**
- * Turns notifications on and off. They are on while the nara has a `push` text for its post office, so all
- * tabs agree, and another nara in this browser begins without them.
+ * The page's side of push notifications (docs/explanation/notifications.md). They are on while the nara
+ * has a subscription for this device, so all tabs agree, and another nara in this browser starts without them.
  */
-import { createEffect, createMemo, createSignal, on, onCleanup } from "solid-js";
+import { type Accessor, createEffect, createMemo, createSignal, on, onCleanup } from "solid-js";
 import type { Outcome } from "../../nara/base/outcome.ts";
+import type { PushDevice } from "../../nara/base/server-api.ts";
 import { viewAt } from "../../shared/addresses.ts";
-import type { PushWish } from "../../shared/push.ts";
 import { useViews } from "./navigation.tsx";
 import { type PageContext, usePage } from "./page-context.ts";
 
@@ -19,77 +19,72 @@ export function useNotifications() {
   const texts = page.catalogue.notifications;
   const [permission, setPermission] = createSignal(permissionNow());
   return {
-    isOn: (): boolean => client.view.friends.push !== "",
+    isOn: (): boolean => client.view.notifications.endpoint !== undefined,
+    isOverQuota: (): boolean => client.view.notifications.error === "quota",
     /** Why they cannot be turned on; undefined if they can. */
     obstacle(): keyof typeof texts.obstacles | undefined {
       if (installer.way() === "ios") return "not-installed";
       if (permission() === undefined) return "unsupported";
       if (permission() === "denied") return "denied";
-      return client.view.friends.pushKey === "" ? "no-post-office" : undefined;
+      return client.view.notifications.serverKey === undefined ? "no-server" : undefined;
     },
     /** Call it in the handler of a tap, or the browser does not ask the person. */
     async turnOn(): Promise<Outcome<void>> {
       setPermission(await Notification.requestPermission());
       if (permission() !== "granted") return { ok: false, refusal: texts.notAllowed };
-      const push = await pushTextOf(page);
-      if (push === undefined) return { ok: false, refusal: texts.failed };
+      const device = await subscribeDevice(page);
+      if (device === undefined) return { ok: false, refusal: texts.failed };
       flags.set("notifications-offered", true);
-      return client.ask("setPush", [push]);
+      return client.ask("subscribePush", [device]);
     },
-    turnOff: () => client.ask("setPush", [""]),
+    async turnOff(): Promise<Outcome<void>> {
+      const result = await client.ask("unsubscribePush", []);
+      if (result.ok) void unsubscribeBrowser();
+      return result;
+    },
   };
 }
 
-/** Keeps the post office up to date, and opens the view of a tapped notification. Call it once in a page. */
+/** Reports the focus, renews the subscription, and opens tapped notifications. Call it once in a page. */
 export function followNotifications(): void {
-  if (permissionNow() === undefined) return;
   const page = usePage();
   const { client } = page;
   const { open } = useViews();
-  const isOn = createMemo(() => client.view.friends.push !== "");
-  /** It is "" after each start of the nara, until that has read its friends and reached the post office. */
-  const pushKey = createMemo(() => client.view.friends.pushKey);
-  const quietHours = createMemo(() => JSON.stringify(client.settings().manners.quietHours));
-  const [isVisible, setVisible] = createSignal(document.visibilityState === "visible");
-  const tabs = new BroadcastChannel("nara: a tab is hidden");
   const events = new AbortController();
   const { signal } = events;
-  onCleanup(() => {
-    events.abort();
-    tabs.close();
-  });
+  onCleanup(() => events.abort());
+  const hasFocus = trackFocus(signal);
 
+  // A tab reports losing the focus once. The focused tab corrects that, and also informs a restarted nara.
+  const isReportedFocused = createMemo(() => client.view.notifications.isFocused);
+  createEffect(
+    on([hasFocus, isReportedFocused], ([focused, reported], before) => {
+      const hasChanged = focused !== (before?.[0] ?? false);
+      if (hasChanged || (focused && !reported)) void client.ask("setFocused", [focused]);
+    }),
+  );
+  if (permissionNow() === undefined) return;
+
+  const isOn = createMemo(() => client.view.notifications.endpoint !== undefined);
+  const isGone = createMemo(() => client.view.notifications.error === "gone");
+  const serverKey = createMemo(() => client.view.notifications.serverKey);
   const renew = async (): Promise<void> => {
-    const push = permissionNow() === "granted" ? await pushTextOf(page) : "";
-    if (push !== undefined && isOn() && push !== client.view.friends.push)
-      await client.ask("setPush", [push]);
+    if (permissionNow() !== "granted") return void client.ask("unsubscribePush", []);
+    const device = await subscribeDevice(page);
+    if (device !== undefined && isOn()) await client.ask("subscribePush", [device]);
   };
   createEffect(
-    on([isOn, pushKey, quietHours, isVisible], () => {
-      if (isOn() && pushKey() !== "" && isVisible()) void renew();
+    on([isOn, serverKey, hasFocus, isGone], () => {
+      if (isOn() && hasFocus()) void renew();
     }),
   );
-  createEffect(
-    on([isOn, pushKey], (_, before) => {
-      if (!isOn() && (pushKey() !== "" || before?.[0])) unsubscribe().catch(ignore);
-    }),
-  );
-
-  // A tab that is hidden says so. A tab that is still visible then corrects it.
-  createEffect(
-    on([isOn, pushKey, isVisible], () => {
-      if (!isOn()) return;
-      void client.ask("setInFront", [isVisible()]);
-      if (isVisible()) closeNotifications().catch(ignore);
-      else tabs.postMessage(null);
-    }),
-  );
-  tabs.onmessage = () => isVisible() && client.ask("setInFront", [true]);
-  const readVisibility = () => setVisible(document.visibilityState === "visible");
-  document.addEventListener("visibilitychange", readVisibility, { signal });
-  window.addEventListener("pageshow", readVisibility, { signal });
-  // It comes before the listener with which the page leaves its host (worker/connect.ts).
-  window.addEventListener("pagehide", () => setVisible(false), { signal, capture: true });
+  createEffect(() => {
+    // A starting nara looks unsubscribed until it has loaded its data, which precedes fetching the key.
+    if (serverKey() !== undefined && !isOn()) void unsubscribeBrowser();
+  });
+  createEffect(() => {
+    if (isOn() && hasFocus()) closeNotifications().catch(ignore);
+  });
 
   const openTapped = ({ data }: MessageEvent<unknown>): void => {
     const view = viewAt(String(data));
@@ -104,36 +99,59 @@ const permissionNow = (): NotificationPermission | undefined =>
     ? Notification.permission
     : undefined;
 
+/** A window that is visible behind another one does not have the focus. */
+function trackFocus(signal: AbortSignal): Accessor<boolean> {
+  const read = (): boolean => document.visibilityState === "visible" && document.hasFocus();
+  const [hasFocus, setHasFocus] = createSignal(read());
+  for (const type of ["focus", "blur", "pageshow", "visibilitychange"])
+    window.addEventListener(type, () => setHasFocus(read()), { signal });
+  // Capturing runs this before the listener with which the page leaves its host (worker/connect.ts).
+  window.addEventListener("pagehide", () => setHasFocus(false), { signal, capture: true });
+  return hasFocus;
+}
+
 /** Subscribes if necessary. Undefined if that fails. */
-async function pushTextOf({ client, catalogue }: PageContext): Promise<string | undefined> {
+async function subscribeDevice({
+  client,
+  catalogue,
+}: PageContext): Promise<PushDevice | undefined> {
+  const { serverKey, endpoint: storedEndpoint, error } = client.view.notifications;
+  if (serverKey === undefined) return undefined;
   const subscription = await Promise.race([
-    subscribe(client.view.friends.pushKey).catch(ignore),
+    subscribeBrowser(serverKey, error === "gone" ? storedEndpoint : undefined).catch(ignore),
     new Promise<undefined>((resolve) => window.setTimeout(resolve, subscribeTimeoutMs)),
   ]);
-  if (subscription === undefined) return undefined;
-  const { endpoint = "", keys: { p256dh = "", auth = "" } = {} } = subscription.toJSON();
-  return JSON.stringify({
+  const { endpoint, keys: { p256dh, auth } = {} } = subscription?.toJSON() ?? {};
+  if (endpoint === undefined || p256dh === undefined || auth === undefined) return undefined;
+  return {
     subscription: { endpoint, keys: { p256dh, auth } },
-    quietHours: client.settings().manners.quietHours,
     timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone,
     language: catalogue.language,
-  } satisfies PushWish);
+  };
 }
 
-async function subscribe(applicationServerKey: string): Promise<PushSubscription> {
+async function subscribeBrowser(applicationServerKey: string, goneEndpoint: string | undefined) {
   const { pushManager } = await navigator.serviceWorker.ready;
   const options = { userVisibleOnly: true, applicationServerKey };
-  return pushManager.subscribe(options).catch(async (error: unknown) => {
+  const current = await pushManager.subscribe(options).catch((error: unknown) => {
     // The browser has a subscription for another key (Push API §7.1).
-    if (!(error instanceof DOMException && error.name === "InvalidStateError")) throw error;
-    await unsubscribe();
-    return pushManager.subscribe(options);
+    if (error instanceof DOMException && error.name === "InvalidStateError") return undefined;
+    throw error;
   });
+  // The browser returns its cached subscription even after the push service has dropped it.
+  if (current !== undefined && current.endpoint !== goneEndpoint) return current;
+  await unsubscribeBrowser();
+  return pushManager.subscribe(options);
 }
 
-async function unsubscribe(): Promise<void> {
-  const registration = await navigator.serviceWorker.getRegistration();
-  await (await registration?.pushManager.getSubscription())?.unsubscribe();
+/** Stops notifications on this device even if the server is unreachable. Never rejects. */
+export async function unsubscribeBrowser(): Promise<void> {
+  if (permissionNow() === undefined) return;
+  await navigator.serviceWorker
+    .getRegistration()
+    .then((registration) => registration?.pushManager.getSubscription())
+    .then((subscription) => subscription?.unsubscribe())
+    .catch(ignore);
 }
 
 async function closeNotifications(): Promise<void> {

@@ -13,7 +13,7 @@ export const NotificationOffer = () => {
   const answer = createAnswer();
   const isOffered = (): boolean =>
     client.view.friends.all.length > 0 &&
-    client.view.friends.pushKey !== "" &&
+    client.view.notifications.serverKey !== undefined &&
     !flags.has("notifications-offered") &&
     !isOn() &&
     (obstacle() === undefined || obstacle() === "not-installed" || answer.refused());

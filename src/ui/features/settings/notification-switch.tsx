@@ -7,14 +7,14 @@ import { Toggle } from "../../components/fields.tsx";
 
 export const NotificationSwitch = (props: { readonly answer: CommandAnswer }) => {
   const texts = useTexts("notifications");
-  const { isOn, obstacle, turnOn, turnOff } = useNotifications();
+  const { isOn, isOverQuota, obstacle, turnOn, turnOff } = useNotifications();
   return (
     <Show
       when={!isOn() && obstacle()}
       fallback={
         <Toggle
           label={texts.label}
-          meaning={texts.meaning}
+          meaning={isOverQuota() ? texts.overQuota : texts.meaning}
           isOn={isOn()}
           onChange={(on) => props.answer.waitFor(on ? turnOn() : turnOff())}
         />
