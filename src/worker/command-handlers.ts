@@ -5,6 +5,7 @@ import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import { auraOf } from "../nara/identity/aura.ts";
 import { identityOf, renamedIdentity } from "../nara/identity/given-identity.ts";
 import { type Identity, mintIdentity } from "../nara/identity/identity.ts";
+import { unwrapSoul, wrapSoul } from "../nara/identity/wrapped-soul.ts";
 import type { Details } from "../nara/view/details.ts";
 import { packBelongings, unpackBelongings } from "./belongings.ts";
 import type {
@@ -17,7 +18,6 @@ import type {
 import { exportEvents, importEvents } from "./event-files.ts";
 import type { HostedNara } from "./hosted-nara.ts";
 import { isSameIdentity, recentlyReplaced } from "./identities.ts";
-import { createMovingCommands } from "./moving/moving-commands.ts";
 import type { NaraRunner, NaraRunnerParts } from "./nara-runner.ts";
 import { isHostCommand } from "./parse-to-host.ts";
 
@@ -100,8 +100,6 @@ export function createCommandHandler(
       return [{ ...replaced, identity: identity.value }];
     });
 
-  const moving = createMovingCommands(runner, parts, describeSoul);
-
   const handlers: CommandHandlers<HostCommandName> = {
     "preview-rename": inTurn(async ({ name }) => {
       const next = renamed(name);
@@ -145,9 +143,15 @@ export function createCommandHandler(
     }),
     "bring-here": inTurn(runner.bringHere),
     "go-to-village": inTurn(({ village }) => runner.goToVillage(village)),
-    "pack-nara": afterChanges(moving.pack),
-    "inspect-parcel": moving.inspect,
-    "unpack-nara": inTurn(moving.unpack),
+    "wrap-soul": inTurn(async ({ key }) => {
+      const present = runner.identity();
+      return present.ok ? accept(wrapSoul(present.value, key, random)) : present;
+    }),
+    "unwrap-soul": inTurn(async ({ key, wrappedSoul }) => {
+      const identity = unwrapSoul(wrappedSoul, key, random);
+      if (identity === undefined) return refuse(texts().host.badWrappedSoul);
+      return accept({ ...describeSoul(identity), soul: identity.soulText });
+    }),
     "change-setting": inTurn(runner.changeSetting),
 
     "write-note": afterChanges(({ stash }, { text }) => stash.write(text)),

@@ -6,7 +6,7 @@
  */
 import * as v from "valibot";
 import type { RestoreReport } from "../nara/backup/restore.ts";
-import { maxDumpBytes, maxParcelBytes } from "../nara/base/limits.ts";
+import { maxDumpBytes } from "../nara/base/limits.ts";
 import { utf8Length } from "../nara/codec/utf8.ts";
 import { shortText as text } from "../nara/runtime/service-api.ts";
 import type { ServiceCommands } from "../nara/services/service-list.ts";
@@ -23,7 +23,6 @@ import type {
   MemoryPage,
   NaraLooks,
 } from "../nara/view/view.ts";
-import { isMovingCode } from "./moving/moving-code.ts";
 import { settingChange } from "./settings.ts";
 import type { NamedSoul } from "./soul-store.ts";
 import type { LastVisit } from "./visits.ts";
@@ -33,17 +32,8 @@ const nothing = v.object({});
 const nameOfNara = v.object({ name: text });
 /** `name` "" stands for the name that the soul itself generates. */
 const soulWithName = v.object({ soul: text, name: text });
-/** See moving/moving-code.ts. */
 const textList = (maxLength: number): v.GenericSchema<readonly string[]> =>
   v.pipe(v.array(text), v.maxLength(maxLength));
-const movingCode = v.pipe(text, v.check(isMovingCode, "this is not a code"));
-const parcelWithCode = v.object({
-  code: movingCode,
-  parcel: v.pipe(
-    v.blob("a parcel is missing"),
-    v.check(({ size }) => size <= maxParcelBytes, "it is too large"),
-  ),
-});
 
 /** Events as in `ExportedEvents`. */
 export const memoryDump = v.pipe(
@@ -83,16 +73,12 @@ export const commands = {
   "bring-here": takes(nothing).returns<void>(),
   /** Brings the nara to the village of a website, or back to its plaza if that is "". */
   "go-to-village": takes(v.object({ village: text })).returns<void>(),
-  /** Encrypts the nara and what the page keeps for another device that knows the code. */
-  "pack-nara": takes(
-    v.object({ code: movingCode, souvenirs: v.string(), knownLooks: v.string() }),
-  ).returns<{
-    readonly parcel: Blob;
-  }>(),
-  /** Says which nara is in a parcel, and changes nothing. */
-  "inspect-parcel": takes(parcelWithCode).returns<InspectedParcel>(),
-  /** Replaces the present nara by the one in the parcel, and returns its souvenirs. */
-  "unpack-nara": takes(parcelWithCode).returns<string>(),
+  /** Encrypts the soul for another device that knows the link code. */
+  "wrap-soul": takes(v.object({ key: text })).returns<string>(),
+  /** Decrypts a soul with a link code or a recovery key, and changes nothing. */
+  "unwrap-soul": takes(v.object({ key: text, wrappedSoul: text })).returns<
+    InspectedSoul & NamedSoul
+  >(),
   /** Takes effect immediately. */
   "change-setting": takes(settingChange).returns<void>(),
   /** Puts a postcard into the outbox, or sends a failed one again. */
@@ -156,13 +142,6 @@ export interface InspectedSoul extends Pick<NaraLooks, "name" | "id" | "aura" | 
 
 export interface ReplacedNara extends InspectedSoul {
   readonly replacedAtMs: number;
-}
-
-export interface InspectedParcel extends InspectedSoul {
-  /** "" for the plaza of this server. */
-  readonly plazaUrl: string;
-  /** As given to `pack-nara`. */
-  readonly knownLooks: string;
 }
 
 export interface Notes {

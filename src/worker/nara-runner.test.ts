@@ -4,7 +4,6 @@ import { accept, refuse } from "../nara/base/outcome.ts";
 import { newSyncEvent } from "../nara/events/sync-event.ts";
 import { bindSoul, formatSoul } from "../nara/identity/soul.ts";
 import { sampleNeighbour } from "../ui/testing/sample-view.ts";
-import { newMovingCode } from "./moving/moving-code.ts";
 import {
   accepted,
   ask,
@@ -470,58 +469,4 @@ test("a host that rests lets another one of this browser run the nara after its 
   page.send({ type: "leaving" });
   await host.pass(100);
   expect(other.naras.running()).toHaveLength(1);
-});
-
-test("a nara moves to another device in a parcel, and the one that lived there can return", async () => {
-  const [from, to] = [createTestHost(), createTestHost()];
-  const [sender, receiver] = [await visit(from), await visit(to)];
-  const [moving, replaced] = [from.naras.first(), to.naras.first()];
-  await ask(from, sender, "change-setting", { setting: "transport", value: "hybrid" });
-  const code = newMovingCode();
-  const packed = await askAndWait(from, sender, "pack-nara", {
-    code,
-    souvenirs: "[]",
-    knownLooks: "",
-  });
-  if (!packed.ok) throw new Error(packed.refusal);
-  const parcel = { ...packed.value, code };
-  expect(await askAndWait(to, receiver, "inspect-parcel", parcel)).toMatchObject({
-    value: { name: moving.identity.name, same: false, plazaUrl: "" },
-  });
-  expect(await askAndWait(to, receiver, "unpack-nara", parcel)).toEqual(accept("[]"));
-  const [arrived] = to.naras.running();
-  expect(arrived?.identity.soulText).toBe(moving.identity.soulText);
-  expect(arrived?.life()).toEqual(moving.life());
-  expect(arrived?.settings().transport).toBe("hybrid");
-
-  // It moves on, and the person begins with a new nara here.
-  arrived!.openOnOtherDevice();
-  await to.pass(20);
-  expect(await ask(to, receiver, "start-anew", {})).toEqual(accepted);
-  expect(await replacedNames(to, receiver)).toEqual([moving.identity.name, replaced.identity.name]);
-  const { id } = replaced.identity;
-  expect(await ask(to, receiver, "bring-back-replaced", { id })).toEqual(accepted);
-  const [back] = to.naras.running();
-  expect(back?.identity.soulText).toBe(replaced.identity.soulText);
-  expect(back?.settings().transport).toBe("auto");
-});
-
-test("a nara that is here already gets the memories in its parcel, and says no chau", async () => {
-  const host = createTestHost();
-  const page = await visit(host);
-  const code = newMovingCode();
-  const packed = await askAndWait(host, page, "pack-nara", {
-    code,
-    souvenirs: "[]",
-    knownLooks: "",
-  });
-  if (!packed.ok) throw new Error(packed.refusal);
-  expect(await askAndWait(host, page, "unpack-nara", { ...packed.value, code })).toEqual(
-    accept("[]"),
-  );
-  expect(host.naras.all.map(({ calls }) => calls)).toEqual([
-    ["start", "stop without chau"],
-    ["start"],
-  ]);
-  expect(await replacedNames(host, page)).toEqual([]);
 });

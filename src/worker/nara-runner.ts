@@ -25,7 +25,6 @@ import {
   recentlyReplaced,
 } from "./identities.ts";
 import type { Locks } from "./locks.ts";
-import type { MovingNara } from "./moving/parcel.ts";
 import { checkPlazaUrl } from "./plaza-choice.ts";
 import type { HostState, NaraCopy, ToHost } from "./protocol.ts";
 import type { SettingChange, Settings } from "./settings.ts";
@@ -94,7 +93,7 @@ type StartingHello = Pick<
 >;
 
 /** What a nara takes along when it goes on here. */
-interface Continuation extends Partial<Pick<MovingNara, "life" | "memories">> {
+interface Continuation extends Partial<Pick<NaraCopy, "life" | "memories">> {
   readonly settings?: Settings;
 }
 

@@ -4,7 +4,6 @@ import { type Language, textsByLanguage } from "../locales/languages.ts";
 import { maxStringBytes } from "../nara/base/limits.ts";
 import { type Texts, withDetail } from "../nara/base/texts.ts";
 import { commands, type HostCommandName, memoryDump } from "./commands.ts";
-import { earlierLife } from "./moving/earlier-life.ts";
 import type { ToHost } from "./protocol.ts";
 import { wholeNumber } from "./whole-number.ts";
 
@@ -20,6 +19,13 @@ const webOrigin = v.pipe(
   text,
   v.check((origin) => /^https?:\/\//.test(origin) && URL.canParse(origin)),
 );
+
+const earlierLife = v.object({
+  startTimeS: wholeNumber(0),
+  restarts: wholeNumber(0),
+  lastRestartS: wholeNumber(0),
+  totalUptimeS: wholeNumber(0),
+});
 
 const hello = v.object({
   type: v.literal("hello"),

@@ -21,9 +21,9 @@
 
 import type { Language } from "../locales/languages.ts";
 import type { Outcome } from "../nara/base/outcome.ts";
+import type { EarlierLife } from "../nara/services/presence/own-state.ts";
 import type { NaraView, NaraViewDelta } from "../nara/view/view-parts.ts";
 import type { CommandInputs, CommandName } from "./commands.ts";
-import type { MovingNara } from "./moving/parcel.ts";
 import type { KeptPostcard } from "./outbox.ts";
 import type { Settings } from "./settings.ts";
 import type { StorageState } from "./storage.ts";
@@ -79,8 +79,11 @@ export type ToHost =
   | ({ readonly type: "command"; readonly id: number } & CommandCall);
 
 /** With it, the next host continues the nara if this one ends without notice. */
-export interface NaraCopy extends Pick<MovingNara, "life" | "memories"> {
+export interface NaraCopy {
   readonly naraId: string;
+  readonly life: EarlierLife;
+  /** One event per line, as in a file with memories. */
+  readonly memories: Blob;
 }
 
 export type ToPage =

@@ -144,11 +144,6 @@ export const storage = {
     "The storage of this browser is damaged, or holds another nara. Your nara may be lost when you close this page.",
   cleared: "This browser has deleted your nara. It lives only until you close this page.",
   storeAgain: "Store it again",
-};
-
-/** The notice that reminds a person to save a backup. */
-export const soulReminder = {
-  warning: "If you stay away, the browser may delete your nara.",
   save: "Save a backup",
   notNow: "Not now",
 };

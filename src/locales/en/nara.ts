@@ -276,8 +276,7 @@ export const host = {
   tooLate: "It is too late. The old nara was deleted. Import its soul if you saved it.",
   tooManyReplaced: (most: number) =>
     `This browser keeps ${most} replaced naras already, each for a day. Bring one of them back, or try again later.`,
-  badParcel:
-    "What arrived is not a nara, or this version of the page is older than the other one. Reload both pages and try again with a new code.",
+  badWrappedSoul: "The server sent a nara that cannot be read. Reload the page and try again.",
 
   cannotRead: "The storage of this browser cannot be read. Load the page again.",
   notASoul: "The stored value is not a soul with a name.",

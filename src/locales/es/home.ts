@@ -127,10 +127,6 @@ export const storage: typeof english.storage = {
     "El almacenamiento de este navegador está dañado o tiene otro nara. Tu nara puede perderse al cerrar esta página.",
   cleared: "Este navegador ha borrado a tu nara. Solo vive hasta que cierres esta página.",
   storeAgain: "Guardarlo de nuevo",
-};
-
-export const soulReminder: typeof english.soulReminder = {
-  warning: "Si tardas en volver, el navegador puede borrar a tu nara.",
   save: "Guardar una copia",
   notNow: "Ahora no",
 };

@@ -255,8 +255,8 @@ export const host: typeof english.host = {
   tooLate: "Es demasiado tarde. El nara anterior ya se borró. Importa su alma si la guardaste.",
   tooManyReplaced: (most) =>
     `Este navegador ya guarda ${most} naras reemplazados, cada uno por un día. Recupera uno o inténtalo más tarde.`,
-  badParcel:
-    "Lo que llegó no es un nara, o esta versión de la página es más antigua que la otra. Recarga ambas páginas e inténtalo con un código nuevo.",
+  badWrappedSoul:
+    "El servidor envió un nara que no se puede leer. Recarga la página y vuelve a intentarlo.",
 
   cannotRead: "No se puede leer el almacenamiento de este navegador.",
   notASoul: "Lo que está guardado no es un alma con nombre.",

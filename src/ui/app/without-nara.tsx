@@ -132,7 +132,6 @@ const NewNara = (props: { readonly class?: string; readonly children: JSX.Elemen
   const startAnew = async (): Promise<void> => {
     // The home page shows its birth.
     flags.set("birth-shown", false);
-    flags.set("soul-reminder-closed", false);
     await answer.waitFor(client.ask("start-anew", {}));
   };
   return (

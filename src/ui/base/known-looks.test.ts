@@ -2,13 +2,7 @@ import { expect, test } from "vitest";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import { openBrowser, openForbiddingBrowser } from "../testing/memory-page-values.ts";
 import { sampleView } from "../testing/sample-view.ts";
-import {
-  createKnownLooks,
-  maxKnownLooks,
-  packKnownLooks,
-  rememberedPeople,
-  unpackKnownLooks,
-} from "./known-looks.ts";
+import { createKnownLooks, maxKnownLooks, rememberedPeople } from "./known-looks.ts";
 
 const fox: NeighbourView = { ...sampleView(1, 1e12).neighbours[0]!, online: "ONLINE" };
 const beforeNewspaper = (one: NeighbourView): NeighbourView => ({
@@ -31,16 +25,6 @@ test("the sleeping nara of a person keeps its latest nickname, and is still know
   const asleep = { ...beforeNewspaper(fox), flair: "" };
   expect(createKnownLooks(browser)([asleep])).toMatchObject([{ nickname: "Ben", flair: "🪟" }]);
   expect(rememberedPeople(browser)).toMatchObject([{ name: asleep.name, nickname: "Ben" }]);
-});
-
-test("an open page shows the absent acquaintances of a nara that has moved there", () => {
-  const [oldDevice, newDevice] = [openBrowser(), openBrowser()];
-  createKnownLooks(oldDevice)([fox]);
-  const withKnownLooks = createKnownLooks(newDevice);
-  const absent = { ...fox, online: "OFFLINE" } as const;
-  expect(withKnownLooks([beforeNewspaper(absent)])).toEqual([]);
-  unpackKnownLooks(newDevice, packKnownLooks(oldDevice));
-  expect(withKnownLooks([beforeNewspaper(absent)])).toEqual([absent]);
 });
 
 test("an absent nara is shown only if its looks are known", () => {

@@ -27,27 +27,20 @@ export type RememberedPerson = Looks & { readonly name: string };
 
 /** The naras of the people whom this browser has met on earlier visits. My nara may have forgotten them. */
 export const rememberedPeople = (values: PageValues): readonly RememberedPerson[] =>
-  [...parseKnownLooks(packKnownLooks(values))]
+  [...parseKnownLooks(readStored(values))]
     .map(([key, looks]): RememberedPerson => ({ ...JSON.parse(looks), name: nameIn(key) }))
     .filter(({ flair }) => flair === browserBadge);
 
-/** As text, for a nara that moves to another device. */
-export const packKnownLooks = (values: PageValues): string => values.read(storageKey) ?? "";
-
-/** Adds the result of `packKnownLooks` on another device. */
-export const unpackKnownLooks = (values: PageValues, packed: string): void => {
-  const all = new Map([...parseKnownLooks(packKnownLooks(values)), ...parseKnownLooks(packed)]);
-  values.write(storageKey, JSON.stringify([...all].slice(-maxKnownLooks)));
-};
+const readStored = (values: PageValues): string => values.read(storageKey) ?? "";
 
 export const createKnownLooks = (values: PageValues): WithKnownLooks => {
   let stored = "";
   let known = new Map<string, string>();
 
-  /** Other tabs and arriving naras add looks, too. */
+  /** Other tabs add looks, too. */
   const readAgain = (): void => {
-    if (stored === packKnownLooks(values)) return;
-    stored = packKnownLooks(values);
+    if (stored === readStored(values)) return;
+    stored = readStored(values);
     known = new Map([...known, ...parseKnownLooks(stored)].slice(-maxKnownLooks));
   };
 

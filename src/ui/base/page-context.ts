@@ -72,7 +72,6 @@ export type PageFlag =
   | "trend-explained"
   | "install-offer-closed"
   | "notifications-offered"
-  | "soul-reminder-closed"
   /** With the time at which the nara was replaced, so that the next replacement has its notice. */
   | `undo-notice-closed-${number}`
   /** The reader of a website wanted to keep the guest, which may live on the reader's own page by now. */

@@ -85,7 +85,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
           same: typed.soul === soul,
         });
       },
-      "pack-nara": () => accept({ parcel: new Blob() }),
+      "wrap-soul": () => accept(""),
       "preview-rename": ({ name }) => accept(inspectedNara(name)),
       "replaced-naras": () =>
         accept([

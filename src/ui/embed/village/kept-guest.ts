@@ -26,7 +26,7 @@ export interface KeptGuest {
  * replaces it. It does not wait while nobody sees the frame.
  */
 export function createKeptGuest(
-  page: Pick<PageContext, "client" | "flags" | "catalogue" | "album" | "values">,
+  page: Pick<PageContext, "client" | "flags" | "catalogue">,
   answer: CommandAnswer,
   isRunning: () => boolean,
 ): KeptGuest {

@@ -2,7 +2,6 @@
 
 import { createResource, createSignal, Show } from "solid-js";
 import { followNews } from "../../base/follow-news.ts";
-import { unpackKnownLooks } from "../../base/known-looks.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
@@ -33,14 +32,15 @@ function letServerRemember(name: string): void {
 }
 
 export const ArrivedNara = (props: ArrivedNaraProps) => {
-  const { client, flags, album, values } = usePage();
+  const { client, flags } = usePage();
   const texts = useTexts("moving");
   const question = props.isKeptGuest ? texts.kept : texts.arrived;
   const answer = createAnswer();
   const [isDone, setDone] = createSignal(false);
-  const input = { code: props.code, parcel: props.parcel };
   const [arrived] = createResource(async () => {
-    const inspected = await answer.waitFor(client.ask("inspect-parcel", input));
+    const inspected = await answer.waitFor(
+      client.ask("unwrap-soul", { key: props.code, wrappedSoul: await props.parcel.text() }),
+    );
     return inspected.ok ? inspected.value : undefined;
   });
   /** "" if no other nara would be replaced, or one that the person has not met yet. */
@@ -50,16 +50,13 @@ export const ArrivedNara = (props: ArrivedNaraProps) => {
       ? client.view.me.name
       : "";
 
-  const accept = async (): Promise<void> => {
+  const accept = async (input: { soul: string; name: string }): Promise<void> => {
     flags.set("birth-shown", true);
-    unpackKnownLooks(values, arrived()?.knownLooks ?? "");
-    const unpacked = await answer.waitFor(client.ask("unpack-nara", input));
+    const unpacked = await answer.waitFor(client.ask("import-soul", input));
     if (!unpacked.ok) return;
     setDone(true);
     const name = arrived()?.name;
     if (props.isKeptGuest && name !== undefined) letServerRemember(name);
-    const stored = album.unpack(unpacked.value);
-    stored.catch(() => answer.show(texts.arrived.souvenirsNotStored));
   };
 
   return (
@@ -82,15 +79,12 @@ export const ArrivedNara = (props: ArrivedNaraProps) => {
               }
             >
               <p>{question.ready(nara().name)}</p>
-              <Show when={nara().plazaUrl}>
-                {(url) => <p>{texts.arrived.plaza(<code translate="no">{url()}</code>)}</p>}
-              </Show>
               <Show when={replacedName()}>
                 <p>{texts.arrived.replaces(replacedName())}</p>
                 <NoteLossWarning />
                 <FriendsStayWarning />
               </Show>
-              <GuardedButton isBusy={answer.busy()} onClick={() => void accept()}>
+              <GuardedButton isBusy={answer.busy()} onClick={() => void accept(nara())}>
                 {question.accept(nara().name)}
               </GuardedButton>
             </Show>

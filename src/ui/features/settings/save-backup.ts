@@ -12,7 +12,6 @@ export async function saveBackup(page: PageContext, answer: CommandAnswer): Prom
   const lines = [exported.value.soul, ...(belongings.ok ? [belongings.value] : [])];
   const file = soulFileName(exported.value.name);
   downloadFile(file, new Blob([`${lines.join("\n")}\n`], { type: "text/plain" }));
-  page.flags.set("soul-reminder-closed", true);
   const { downloaded, onlySoul } = page.catalogue.backup;
   answer.show(belongings.ok ? downloaded(file) : `${downloaded(file)} ${onlySoul}`);
 }

@@ -37,7 +37,6 @@ export const StartOver = () => {
     flags.set("birth-shown", false);
     const result = await answer.waitFor(client.ask("rename", { name: name() }));
     if (!result.ok) return void flags.set("birth-shown", true);
-    flags.set("soul-reminder-closed", false);
     open("home");
   };
   return (

@@ -8,7 +8,6 @@ export const StorageNotice = () => {
   const page = usePage();
   const { client, album } = page;
   const texts = useTexts("storage");
-  const reminder = useTexts("soulReminder");
   const answer = createAnswer();
   const [dismissed, setDismissed] = createSignal<string>();
   const trouble = () => {
@@ -32,11 +31,11 @@ export const StorageNotice = () => {
             </button>{" "}
           </Show>
           <button type="button" class="link" onClick={() => void saveBackup(page, answer)}>
-            {reminder.save}
+            {texts.save}
           </button>{" "}
           <Show when={state() !== "cleared"}>
             <button type="button" class="link" onClick={() => setDismissed(state())}>
-              {reminder.notNow}
+              {texts.notNow}
             </button>
           </Show>
           <Show when={answer.text()}>
