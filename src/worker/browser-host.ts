@@ -13,7 +13,6 @@ import { unknownHost } from "../nara/identity/host.ts";
 import { createNara } from "../nara/nara.ts";
 import { createNaraWebApi } from "../nara/nara-web-api.ts";
 import { createBrowserMachine } from "./browser-machine.ts";
-import { createDeviceStore } from "./device-store.ts";
 import { eventsAboutItself } from "./guest-memories.ts";
 import { createHost, type Host } from "./host.ts";
 import { createHostLanguage } from "./host-language.ts";
@@ -116,7 +115,7 @@ async function createNaraMaker(
         texts,
         ...settings,
         ...continuation,
-        device: createDeviceStore(values),
+        device: values,
         // The readers of a website learn nothing about the machines of others.
         host: isOnWebsite ? unknownHost : machine,
         // Checkpoints are kept for a long time, and most pages are soon closed.
@@ -146,6 +145,7 @@ async function createNaraMaker(
         ...nara,
         ...(isOnWebsite && { memories: () => eventsAboutItself(nara) }),
         commands: nara.runtime.commands,
+        userData: nara.runtime.userData,
         setPublicWebApi,
         visits,
         outbox,

@@ -6,8 +6,8 @@ import { auraOf } from "../nara/identity/aura.ts";
 import { identityOf, renamedIdentity } from "../nara/identity/given-identity.ts";
 import { type Identity, mintIdentity } from "../nara/identity/identity.ts";
 import { unwrapSoul, wrapSoul } from "../nara/identity/wrapped-soul.ts";
+import { parseSnapshot } from "../nara/services/user-data/backup.ts";
 import type { Details } from "../nara/view/details.ts";
-import { packBelongings, unpackBelongings } from "./belongings.ts";
 import type {
   CommandInputs,
   CommandName,
@@ -30,7 +30,10 @@ export type CommandHandlers<Names extends CommandName = CommandName> = {
 /** @returns a function that carries out a command with the input from `parseToHost` */
 export function createCommandHandler(
   runner: NaraRunner,
-  parts: Pick<NaraRunnerParts, "clock" | "random" | "storage" | "store" | "texts">,
+  parts: Pick<
+    NaraRunnerParts,
+    "clock" | "random" | "storage" | "store" | "texts" | "maker" | "log"
+  >,
 ): (name: string, input: unknown) => CommandOutcome<unknown> {
   const { clock, random, store, texts } = parts;
 
@@ -92,6 +95,17 @@ export function createCommandHandler(
       : next;
   };
 
+  const validateBackup = async ({ soul, name, userData }: CommandInputs["import-soul"]) => {
+    const identity = identityOf({ soul: soul.trim(), name: name.trim() }, texts());
+    if (!identity.ok || userData === undefined) return identity;
+    const parsed = parseSnapshot(
+      userData,
+      (await parts.maker).publicKeyOf(identity.value),
+      texts(),
+    );
+    return parsed.ok ? identity : parsed;
+  };
+
   /** Those that can be brought back. The present nara may have been replaced and brought back before. */
   const replacedNaras = async () =>
     (await recentlyReplaced(store, msOf(clock.nowNs()))).flatMap((replaced) => {
@@ -115,15 +129,16 @@ export function createCommandHandler(
       return accept({ soul: present.value.soulText, name: present.value.name });
     }),
     "store-again": async () => accept(await parts.storage.storeAgain()),
-    "inspect-soul": inTurn(async ({ soul, name }) => {
-      const identity = identityOf({ soul: soul.trim(), name: name.trim() }, texts());
+    "inspect-soul": inTurn(async (backup) => {
+      const identity = await validateBackup(backup);
       return identity.ok ? accept(describeSoul(identity.value)) : identity;
     }),
-    "export-belongings": afterChanges(packBelongings),
-    "import-soul": inTurn(async ({ soul, name, belongings = "" }) => {
-      const next = identityOf({ soul: soul.trim(), name: name.trim() }, texts());
+    "import-soul": inTurn(async (backup) => {
+      const next = await validateBackup(backup);
       const changed = next.ok ? await runner.changeIdentity(next.value) : next;
-      return changed.ok ? unpackBelongings(runner.nara(), belongings, texts()) : changed;
+      if (!changed.ok || backup.userData === undefined) return changed;
+      const nara = runner.nara();
+      return nara.ok ? nara.value.importUserData(backup.userData) : nara;
     }),
     "start-anew": inTurn(() => runner.changeIdentity(mintIdentity(random.bytes(32)))),
     "replaced-naras": inTurn(async () =>
@@ -160,7 +175,7 @@ export function createCommandHandler(
     ),
     "send-postcard": afterChanges((nara, { message }) => {
       const state = runner.state();
-      const isReadOnly = state.status === "running" && state.settings.manners.readOnly;
+      const isReadOnly = state.status === "running" && state.view.preferences.readOnly;
       return isReadOnly ? refuse(texts().refusals.readOnly) : nara.outbox.send(message);
     }),
     "discard-postcard": afterChanges((nara, { message }) => nara.outbox.discard(message)),

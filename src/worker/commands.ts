@@ -30,8 +30,8 @@ import { wholeNumber } from "./whole-number.ts";
 
 const nothing = v.object({});
 const nameOfNara = v.object({ name: text });
-/** `name` "" stands for the name that the soul itself generates. */
-const soulWithName = v.object({ soul: text, name: text });
+/** `name` "" stands for the name that the soul itself generates. `userData` is from `exportUserData`. */
+const backup = v.object({ soul: text, name: text, userData: v.optional(v.string()) });
 const textList = (maxLength: number): v.GenericSchema<readonly string[]> =>
   v.pipe(v.array(text), v.maxLength(maxLength));
 
@@ -53,13 +53,9 @@ export const commands = {
   /** Stores the nara after the browser has deleted it. The state of the host says whether that worked. */
   "store-again": takes(nothing).returns<void>(),
   /** Says what importing a soul would do, and changes nothing. */
-  "inspect-soul": takes(soulWithName).returns<InspectedSoul>(),
-  /** The note, the friends and their letters, as one line for a backup (belongings.ts). */
-  "export-belongings": takes(nothing).returns<string>(),
-  /** Replaces the soul that is stored, and adds the belongings of its backup. */
-  "import-soul": takes(
-    v.object({ ...soulWithName.entries, belongings: v.optional(v.string()) }),
-  ).returns<void>(),
+  "inspect-soul": takes(backup).returns<InspectedSoul>(),
+  /** Replaces the stored soul, and merges the user data of its backup. */
+  "import-soul": takes(backup).returns<void>(),
   /** Mints a new soul in place of the one that is stored. */
   "start-anew": takes(nothing).returns<void>(),
   /** The naras that were replaced in the last day, the newest one first. */

@@ -23,7 +23,7 @@ import type { HostLanguage } from "./host-language.ts";
 import { createNaraCopies } from "./nara-copies.ts";
 import { createNaraRunner, type NaraRunnerParts } from "./nara-runner.ts";
 import { parseToHost } from "./parse-to-host.ts";
-import { type PagePort, protocolVersion, type ToHost } from "./protocol.ts";
+import { type CommandName, type PagePort, protocolVersion, type ToHost } from "./protocol.ts";
 
 export interface HostParts extends Omit<NaraRunnerParts, "onState" | "onDelta">, HostLanguage {
   /** How the clock is corrected, if it is. */
@@ -42,6 +42,14 @@ const frameMs = 16;
 const reloadWaitMs = 3000;
 /** A page that connected but never says hello does not keep the nara alive. */
 const helloTimeoutMs = 10_000;
+/**
+ * A form control shows the view's value as soon as it has the result of its command. Deltas are batched
+ * and would arrive later, so a snapshot is sent before the result of these commands.
+ */
+const formCommands: readonly string[] = [
+  "setPreferences",
+  "setSyncEnabled",
+] satisfies CommandName[];
 
 interface ConnectedPage {
   readonly port: PagePort;
@@ -185,7 +193,9 @@ export function createHost(parts: HostParts): Host {
     input: unknown,
   ): Promise<void> => {
     try {
-      page.port.post({ type: "result", id, result: await handleCommand(name, input) });
+      const result = await handleCommand(name, input);
+      if (formCommands.includes(name)) sendStateToAll();
+      page.port.post({ type: "result", id, result });
     } catch (error) {
       page.port.post({ type: "result", id, result: refuse(parts.texts().host.error) });
       parts.log({ level: "warn", service: "host", text: `${name}: ${String(error)}` });

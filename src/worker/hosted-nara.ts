@@ -12,12 +12,13 @@ import type { Visits } from "./visits.ts";
 type MethodsUsedByHost =
   | ("start" | "stop" | "view" | "watch")
   | ("stopWithoutChau" | "life")
-  | ("setMemory" | "setTransport" | "setManners")
+  | ("setMemory" | "setTransport")
   | ("memories" | "remember" | "recall" | "checkpoints")
-  | ("stash" | "packFriends" | "unpackFriends");
+  | ("stash" | "importUserData");
 
 export interface HostedNara extends Pick<Nara, MethodsUsedByHost> {
   readonly commands: Nara["runtime"]["commands"];
+  readonly userData: Pick<Nara["runtime"]["userData"], "load">;
   /** Switches the public web API on or off. */
   setPublicWebApi(isPublic: boolean): void;
   readonly visits: Pick<Visits, "last">;
@@ -75,6 +76,5 @@ export const howToApply: { readonly [Name in SettingName]: ApplySetting } = {
   plazaUrl: "restart",
   memory: (nara, { memory }) => nara.setMemory(memory),
   transport: (nara, { transport }) => nara.setTransport(transport),
-  manners: (nara, { manners }) => nara.setManners(manners),
   publicWebApi: (nara, { publicWebApi }) => nara.setPublicWebApi(publicWebApi),
 };

@@ -1,5 +1,5 @@
-/** Stores what a browser keeps: the soul, the settings, the souvenirs and more. */
-import { get, promisifyRequest, set, type UseStore, update } from "idb-keyval";
+/** The browser's database, which holds the soul, the device settings and the user data. */
+import { get, promisifyRequest, type UseStore, update } from "idb-keyval";
 
 /** A key-value store, such as an object store of IndexedDB. */
 export interface KeyValues {
@@ -9,16 +9,25 @@ export interface KeyValues {
   update(key: string, change: (value: unknown) => unknown): Promise<void>;
 }
 
+export type Entry = readonly [key: string, value: unknown];
+
+export interface Database extends Omit<KeyValues, "set"> {
+  /** Returns all entries whose key starts with `prefix`. */
+  list(prefix: string): Promise<readonly Entry[]>;
+  /** Writes all entries in one transaction; `undefined` deletes a key. */
+  write(entries: readonly Entry[]): Promise<void>;
+}
+
 const storeName = "keep";
 /** Safari and a blocked deletion can leave a request without any answer. */
 const openTimeoutMs = 10_000;
 
 /**
- * Uses IndexedDB, with one connection that is opened when it is needed. Call it once for each page or worker.
+ * Uses IndexedDB, with one connection that is opened when it is needed. Call it once for each worker.
  *
  * @param onClosed the browser has closed the connection, or somebody deletes the database.
  */
-export function createIndexedDbValues(name: string, onClosed = (): void => {}): KeyValues {
+export function createIndexedDbValues(name: string, onClosed = (): void => {}): Database {
   let connection: Promise<IDBDatabase> | undefined;
   const open = async (version?: number): Promise<IDBDatabase> => {
     const request = indexedDB.open(name, version);
@@ -54,7 +63,29 @@ export function createIndexedDbValues(name: string, onClosed = (): void => {}): 
   const store: UseStore = (mode, use) => tryOnce(mode, use).catch(() => tryOnce(mode, use));
   return {
     get: (key) => get<unknown>(key, store),
-    set: (key, value) => set(key, value, store),
+    list: (prefix) =>
+      store("readonly", async (objects) => {
+        const range = IDBKeyRange.bound(prefix, `${prefix}\uffff`);
+        const [keys, values] = await Promise.all([
+          promisifyRequest(objects.getAllKeys(range)),
+          promisifyRequest<unknown[]>(objects.getAll(range)),
+        ]);
+        return keys.map((key, at): Entry => [String(key), values[at]]);
+      }),
+    write: (entries) =>
+      store("readwrite", (objects) => {
+        try {
+          for (const [key, value] of entries) {
+            if (value === undefined) objects.delete(key);
+            else objects.put(value, key);
+          }
+        } catch (error) {
+          // Otherwise the requests before the failing one would be committed.
+          objects.transaction.abort();
+          throw error;
+        }
+        return promisifyRequest(objects.transaction);
+      }),
     update: (key, change) => update<unknown>(key, change, store),
   };
 }

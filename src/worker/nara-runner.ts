@@ -201,6 +201,12 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
       onReplaced: () => void queue.run(() => leaveToOtherDevice(nara)),
     });
     nara.start();
+    // The first view must contain the user data. If loading fails, the state of the storage says so.
+    await nara.userData.load();
+    if (stopsBefore !== stops) {
+      await waitAtMost(clock, stopTimeoutMs, nara.stop());
+      return unlock();
+    }
     // Deletes replaced souls that nobody wanted back.
     void recentlyReplaced(store, msOf(clock.nowNs()));
     const watches = [nara.watch(parts.onDelta), nara.outbox.onChange(parts.onState)];

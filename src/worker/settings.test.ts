@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { openManners } from "../nara/identity/manners.ts";
 import {
   accepted,
   ask,
@@ -80,28 +79,6 @@ test("the transport mode can change without a restart, and is stored", async () 
   expect(later.naras.first().settings().transport).toBe("gossip");
 });
 
-test("the manners can change without a restart, and are stored", async () => {
-  const profile = createProfile({});
-  const host = createTestHost(profile);
-  const page = await visit(host);
-  expect(host.naras.first().settings().manners).toEqual(openManners);
-  const quietHours = { fromMinute: 1380, toMinute: 420 };
-  const manners = { ...openManners, stealth: true, quietHours };
-  expect((await ask(host, page, "change-setting", { setting: "manners", value: manners })).ok).toBe(
-    true,
-  );
-  expect(host.naras.first().settings().manners).toEqual(manners);
-  expect(host.naras.first().calls).toEqual(["start"]);
-  const never = { ...manners, quietHours: { fromMinute: 0, toMinute: 1440 } };
-  expect((await ask(host, page, "change-setting", { setting: "manners", value: never })).ok).toBe(
-    false,
-  );
-
-  const later = createTestHost(createProfile({ settings: profile.values.stored.get("settings") }));
-  await visit(later);
-  expect(later.naras.first().settings().manners).toEqual(manners);
-});
-
 test("the web API is not public at first, can change without a restart, and is stored", async () => {
   const profile = createProfile({});
   const host = createTestHost(profile);
@@ -142,7 +119,7 @@ test("a memory size out of bounds is refused", async () => {
 });
 
 test("a field that a setting did not have when it was stored has its initial value", async () => {
-  const host = createTestHost(createProfile({ settings: { manners: { readOnly: true } } }));
+  const host = createTestHost(createProfile({ settings: { memory: { mode: "medium" } } }));
   await visit(host);
-  expect(host.naras.first().settings().manners).toEqual({ ...openManners, readOnly: true });
+  expect(host.naras.first().settings().memory.mode).toBe("medium");
 });

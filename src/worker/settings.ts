@@ -1,17 +1,13 @@
 /**
- * What a person can set for the nara of this browser. Each setting is declared once, in
+ * The settings of this device. Unlike the user's preferences, they are not synced.
+ * Each setting is declared once, in
  * {@link settings}: which values it may have, and its value until somebody changes it. What is
  * stored, the command that changes a setting and all types follow from this table.
  */
 import * as v from "valibot";
 import { maxStringBytes } from "../nara/base/limits.ts";
-import { type Manners, openManners } from "../nara/identity/manners.ts";
-import { cleanNickname } from "../nara/identity/nickname.ts";
 import { type TransportChoice, transportChoices } from "../nara/mesh/transport-mode.ts";
 import { autoMemory, type MemoryChoice, memoryChoice } from "./memory-choice.ts";
-import { wholeNumber } from "./whole-number.ts";
-
-const minuteOfDay = wholeNumber(0, 1439);
 
 export const settings = {
   /** Address of a broker, `wss://` or `ws://`; "" for the plaza of the page's server. */
@@ -20,18 +16,6 @@ export const settings = {
   memory: setting<MemoryChoice>(autoMemory, memoryChoice),
   /** Whether the nara uses the plaza, the mesh, or both. */
   transport: setting<TransportChoice>("auto", v.picklist(transportChoices)),
-  /** How the nara behaves towards others. */
-  manners: setting<Manners>(
-    openManners,
-    v.object({
-      readOnly: v.boolean(),
-      stealth: v.boolean(),
-      teasesOthers: v.boolean(),
-      followsTrends: v.boolean(),
-      quietHours: v.nullable(v.object({ fromMinute: minuteOfDay, toMinute: minuteOfDay })),
-      nickname: v.pipe(v.string(), v.transform(cleanNickname)),
-    }),
-  ),
   /** Anybody can read what the nara knows, at its mesh address (docs/reference/server.md, Web API). */
   publicWebApi: setting<boolean>(false, v.boolean()),
 };

@@ -55,13 +55,11 @@ test("what was cleared is stored again only if the person wants it", async () =>
 
 test("a full storage keeps the old soul while it has no space for its copy", async () => {
   const database = createMemoryValues({ soul: alice });
-  const failIfNew = (key: string) =>
-    database.failWith(database.stored.has(key) ? undefined : "QuotaExceededError");
+  const noSpace = () => Promise.reject(new Error("QuotaExceededError"));
   const storage = createHostStorage({
-    get: async (key) => database.stored.get(key),
-    set: (key, value) => Promise.resolve(failIfNew(key)).then(() => database.set(key, value)),
-    update: (key, change) =>
-      Promise.resolve(failIfNew(key)).then(() => database.update(key, change)),
+    ...database,
+    write: (batch) => (batch.every(([key]) => key === "soul") ? database.write(batch) : noSpace()),
+    update: (key, change) => (key === "soul" ? database.update(key, change) : noSpace()),
   });
   await storage.get("soul");
   await storage.set("replaced soul", [alice]);

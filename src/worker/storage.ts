@@ -1,15 +1,19 @@
 /**
- * The storage of a host. It keeps a copy in memory of all that was read or written. While the browser's
- * database does not work, the nara lives from this copy, and its pages say why.
+ * The storage of a host: the browser's database, and an in-memory copy of all that was read or written.
+ *
+ * - The soul and the settings (`KeyValues`) stay usable while the database fails, and are persisted in
+ *   one transaction when it works again.
+ * - A write of user data (`DeviceStore`) is either persisted, or rejected and forgotten. Only where
+ *   storage was denied from the start is the store volatile, and accepts user data like a setting.
  *
  * It never polls. It compares the stored soul with the one that it has seen before each write, and when
- * `check` is called. It never overwrites a soul that it has not seen. Values reach the database in the
- * order in which they were written, so a replaced soul is stored before the one that replaces it.
+ * `check` is called. It never overwrites a soul that it has not seen.
  */
 import * as v from "valibot";
+import type { DeviceStore } from "../nara/base/device-store.ts";
 import { createListeners } from "../nara/base/listeners.ts";
 import { identityOf } from "../nara/identity/given-identity.ts";
-import type { KeyValues } from "./key-values.ts";
+import type { Database, Entry, KeyValues } from "./key-values.ts";
 
 /**
  * | state | why | what ends it |
@@ -21,8 +25,8 @@ import type { KeyValues } from "./key-values.ts";
  */
 export type StorageState = "working" | "denied" | "full" | "damaged" | "cleared";
 
-/** Only `get` of the soul can reject: a damaged database may hold one, so no new nara is born. */
-export interface HostStorage extends KeyValues {
+/** `get` rejects only for the soul: a damaged database may hold one, so no new nara is born. */
+export interface HostStorage extends KeyValues, DeviceStore {
   state(): StorageState;
   onState(listener: () => void): void;
   /** Finds out whether the soul is still stored, or can be stored now. */
@@ -34,8 +38,10 @@ export interface HostStorage extends KeyValues {
 export const soulKey = "soul";
 export const namedSoul = v.object({ soul: v.string(), name: v.string() });
 
-export function createHostStorage(database: KeyValues): HostStorage {
+export function createHostStorage(database: Database): HostStorage {
   const memory = new Map<string, unknown>();
+  /** The keys whose value in memory is not in the database yet. */
+  const dirty = new Set<string>();
   /** The soul that the database had when it was last read or written. */
   let seenSoul: unknown;
   let state: StorageState = "working";
@@ -55,9 +61,17 @@ export function createHostStorage(database: KeyValues): HostStorage {
   };
 
   const remember = (key: string, stored: unknown): void => {
-    if (stored !== undefined) memory.set(key, stored);
+    if (stored === undefined) memory.delete(key);
+    else memory.set(key, stored);
     if (key === soulKey) seenSoul = stored;
   };
+
+  const defer = (key: string, value: unknown): void => {
+    memory.set(key, value);
+    dirty.add(key);
+  };
+
+  const isVolatile = (): boolean => state === "denied" && seenSoul === undefined;
 
   const isDeleted = (storedSoul: unknown): boolean =>
     storedSoul === undefined && v.is(namedSoul, seenSoul) && identityOf(seenSoul).ok;
@@ -67,10 +81,7 @@ export function createHostStorage(database: KeyValues): HostStorage {
     try {
       const stored = await database.get(key);
       if (key === soulKey && isDeleted(stored)) enter("cleared");
-      else {
-        memory.delete(key);
-        remember(key, stored);
-      }
+      else remember(key, stored);
     } catch (error) {
       if (state !== "cleared") enter(stateAfter(error));
       if (key === soulKey && state === "damaged" && !memory.has(key)) throw error;
@@ -78,22 +89,43 @@ export function createHostStorage(database: KeyValues): HostStorage {
     return memory.get(key);
   };
 
-  /** After a failure, it writes the memory to the database. */
-  const reconcile = async (): Promise<StorageState> => {
+  /** Writes the batch together with all dirty values, unless the stored soul has changed. */
+  const flush = async (batch: readonly Entry[]): Promise<StorageState> => {
     const stored = await database.get(soulKey);
     if (isDeleted(stored)) return "cleared";
     const isOther = stored !== undefined && JSON.stringify(stored) !== JSON.stringify(seenSoul);
     if (isOther && memory.has(soulKey)) return "damaged";
-    if (state === "working") return state;
-    for (const [key, value] of [...memory]) {
-      await database.set(key, value);
-      remember(key, value);
-    }
+    // After a failure, rewriting the soul tests whether writes work again.
+    if (state !== "working" && memory.has(soulKey)) dirty.add(soulKey);
+    const entries = [...dirty].map((key): Entry => [key, memory.get(key)]).concat(batch);
+    if (entries.length > 0) await database.write(entries);
+    dirty.clear();
+    for (const [key, value] of entries) remember(key, value);
     return "working";
   };
 
-  const check = async (): Promise<void> => {
-    if (state !== "cleared") enter(await reconcile().catch(stateAfter));
+  const check = async (batch: readonly Entry[] = []): Promise<void> => {
+    if (state !== "cleared") enter(await flush(batch).catch(stateAfter));
+  };
+
+  const list = async (prefix: string) => {
+    if (state === "cleared" || isVolatile())
+      return [...memory].filter(([key]) => key.startsWith(prefix)).filter(isText);
+    const entries = await database.list(prefix).catch((error: unknown) => {
+      enter(stateAfter(error));
+      throw error;
+    });
+    for (const [key, value] of entries) if (!dirty.has(key)) remember(key, value);
+    return entries.filter(isText);
+  };
+
+  const write = async (batch: readonly Entry[]): Promise<void> => {
+    if (isVolatile()) {
+      for (const [key, value] of batch) defer(key, value);
+      return;
+    }
+    await check(batch);
+    if (state !== "working") throw new Error(`the storage is ${state}`);
   };
 
   const update: KeyValues["update"] = (key, change) =>
@@ -111,25 +143,31 @@ export function createHostStorage(database: KeyValues): HostStorage {
           enter(stateAfter(error));
         }
       }
-      const changed = change(await read(key).catch(() => undefined));
-      memory.delete(key);
-      memory.set(key, changed);
+      defer(key, change(await read(key).catch(() => undefined)));
     });
 
   return {
     get: (key) => inTurn(() => read(key)),
     set: (key, value) => update(key, () => value),
     update,
+    list: (prefix) => inTurn(() => list(prefix)),
+    write: (batch) => inTurn(() => write(batch)),
+    get isVolatile() {
+      return isVolatile();
+    },
     state: () => state,
     onState: changes.add,
-    check: () => inTurn(check),
+    check: () => inTurn(() => check()),
     storeAgain: () =>
       inTurn(async () => {
         if (state === "cleared") seenSoul = undefined;
-        enter(await reconcile().catch(stateAfter));
+        for (const key of memory.keys()) dirty.add(key);
+        enter(await flush([]).catch(stateAfter));
       }),
   };
 }
+
+const isText = (entry: Entry): entry is [string, string] => typeof entry[1] === "string";
 
 /**
  * Chromium denies with an `UnknownError`, which only its message tells from damage. A browser without

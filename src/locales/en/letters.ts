@@ -33,22 +33,22 @@ export const letters = {
   onlyFor: (name: string) => `Sealed. Only ${name} can read it.`,
   send: "Send letter",
   states: {
-    waiting: "Waiting here",
-    kept: "At the post office",
+    pending: "Waiting here",
+    sent: "At the post office",
     delivered: "Delivered",
     full: "Not sent: the mailbox is full",
     "no-mailbox": "Waiting here",
-    refused: "Refused",
+    rejected: "Refused",
   } satisfies Readonly<Record<OwnLetterState, string>>,
   /** What happens next with a letter that is not delivered. */
   next: {
-    waiting: (_name: string): string =>
+    pending: (_name: string): string =>
       "Your nara takes it to the post office as soon as it can, while this page is open.",
-    kept: (name: string) => `It waits there for ${name}. You can close this page.`,
+    sent: (name: string) => `It waits there for ${name}. You can close this page.`,
     full: (_name: string): string => "Your letter is kept here, and your nara tries again.",
     "no-mailbox": (name: string) =>
       `${name} has no mailbox on this server. The letter arrives only while you are both here.`,
-    refused: (name: string) => `${name} takes no letters from you now. Your letter is kept here.`,
+    rejected: (name: string) => `${name} takes no letters from you now. Your letter is kept here.`,
   },
   noPostOffice: (name: string) =>
     `There is no post office here. A letter arrives only while you and ${name} are both online.`,

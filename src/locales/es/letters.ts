@@ -26,21 +26,21 @@ export const letters: typeof english.letters = {
   onlyFor: (name) => `Va sellada. Solo ${name} puede leerla.`,
   send: "Enviar carta",
   states: {
-    waiting: "Espera aquí",
-    kept: "En la oficina de correos",
+    pending: "Espera aquí",
+    sent: "En la oficina de correos",
     delivered: "Entregada",
     full: "Sin enviar: el buzón está lleno",
     "no-mailbox": "Espera aquí",
-    refused: "Rechazada",
+    rejected: "Rechazada",
   },
   next: {
-    waiting: () =>
+    pending: () =>
       "Tu nara la lleva a la oficina de correos en cuanto pueda, mientras esta página esté abierta.",
-    kept: (name) => `Allí espera a ${name}. Puedes cerrar esta página.`,
+    sent: (name) => `Allí espera a ${name}. Puedes cerrar esta página.`,
     full: () => "Tu carta se guarda aquí, y tu nara lo vuelve a intentar.",
     "no-mailbox": (name) =>
       `${name} no tiene buzón en este servidor. La carta solo llega mientras ambos estén aquí.`,
-    refused: (name) => `${name} no acepta cartas tuyas ahora. Tu carta se guarda aquí.`,
+    rejected: (name) => `${name} no acepta cartas tuyas ahora. Tu carta se guarda aquí.`,
   },
   noPostOffice: (name) =>
     `Aquí no hay oficina de correos. Una carta solo llega mientras tú y ${name} estén en línea.`,

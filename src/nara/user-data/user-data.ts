@@ -48,7 +48,7 @@ export type Migration = (document: string, transaction: Transaction) => boolean;
 
 /** Errors are sentences for the user. */
 export interface UserData {
-  /** False if the nara has no `DeviceStore`, so that the records are in memory only. */
+  /** False if the records are in memory only, because the `DeviceStore` is missing or volatile. */
   readonly isPersistent: boolean;
   /** Loads the stored records once. After a failure, the next call tries again. */
   load(): Promise<Outcome<void>>;
@@ -223,7 +223,9 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
   const ids: UserData["ids"] = ({ name }) => [...(idsByCollection.get(name) ?? [])];
 
   return {
-    isPersistent: device !== undefined,
+    get isPersistent() {
+      return device !== undefined && !device.isVolatile;
+    },
     load: () => exclusively(async () => accept(undefined)),
     get,
     ids,

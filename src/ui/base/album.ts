@@ -72,7 +72,7 @@ const maxPackedCharacters = 600_000;
 
 const albumKey = "souvenirs";
 
-export const createAlbum = (values: KeyValues): Album => {
+export const createAlbum = (values: Omit<KeyValues, "set">): Album => {
   let seen: readonly Souvenir[] = [];
   const read = async (): Promise<readonly Souvenir[]> => {
     const stored = parseAlbum(await values.get(albumKey));

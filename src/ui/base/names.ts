@@ -9,7 +9,6 @@ import { createMemo } from "solid-js";
 import { rightToLeft } from "../../nara/codec/written-text.ts";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
-import type { Settings } from "../../worker/protocol.ts";
 import { generatedName } from "./write-words.ts";
 
 /**
@@ -67,7 +66,6 @@ export const createNames = (
   client: {
     readonly view: NaraView;
     host(): { readonly status: string };
-    settings(): Settings;
   },
   remembered: readonly Omit<Named, "kind">[],
 ): NaraNames => {
@@ -76,7 +74,7 @@ export const createNames = (
       if (client.host().status !== "running") return before;
       const { me, neighbours } = client.view;
       return [
-        { name: me.name, nickname: client.settings().manners.nickname, kind: "me" },
+        { name: me.name, nickname: client.view.preferences.nickname, kind: "me" },
         ...neighbours.map((one) => ({
           name: one.name,
           nickname: one.nickname,

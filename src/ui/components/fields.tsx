@@ -1,26 +1,20 @@
 /** Parts of forms. Switches and lists apply at once, and then show what is really in effect. */
 import { createSignal, createUniqueId, For, type JSX, Show } from "solid-js";
-import type { SettingChange, Settings } from "../../worker/protocol.ts";
+import type { Manners } from "../../nara/identity/manners.ts";
+import type { SettingChange } from "../../worker/protocol.ts";
 import { usePage } from "../base/page-context.ts";
 import { createAnswer } from "./answer.tsx";
 
-/** Changes settings of the nara one after the other, so that a change never undoes an earlier one. */
+/** Both functions resolve with false after an error, which `answer` shows. */
 export function createSettingChanges() {
   const { client } = usePage();
   const answer = createAnswer();
-  let latest = Promise.resolve(true);
-  const inTurn = (next: () => SettingChange): Promise<boolean> => {
-    latest = latest.then(
-      async () => (await answer.waitFor(client.ask("change-setting", next()))).ok,
-    );
-    return latest;
-  };
-  /** Both functions resolve with false after a refusal, which `answer` shows. */
   return {
     answer,
-    change: (change: SettingChange) => inTurn(() => change),
-    changeManners: (some: Partial<Settings["manners"]>) =>
-      inTurn(() => ({ setting: "manners", value: { ...client.settings().manners, ...some } })),
+    change: async (change: SettingChange) =>
+      (await answer.waitFor(client.ask("change-setting", change))).ok,
+    setPreferences: async (changes: Partial<Manners>) =>
+      (await answer.waitFor(client.ask("setPreferences", [changes]))).ok,
   };
 }
 

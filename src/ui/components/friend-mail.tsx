@@ -14,7 +14,8 @@ export const MailTrouble = (props: { readonly friend: FriendView }) => {
   const trouble = () => {
     const { postOffice } = client.view.friends;
     const state = history()?.findLast(({ isMine }) => isMine)?.state;
-    if (state === "refused" || state === "no-mailbox" || state === "full") return state;
+    if (state === "rejected") return "refused";
+    if (state === "no-mailbox" || state === "full") return state;
     return postOffice === "open" ? undefined : postOffice;
   };
   return (

@@ -1,5 +1,3 @@
-/** A made-up view for the gallery and for tests. The same seed gives the same view. */
-import { openManners } from "../../nara/identity/manners.ts";
 import { createIdleNara } from "../../nara/testing/idle-nara.ts";
 import type {
   AcquaintanceView,
@@ -142,7 +140,6 @@ export const sampleSettings: Settings = {
   plazaUrl: "",
   memory: { mode: "auto", maxEvents: 20_000 },
   transport: "auto",
-  manners: openManners,
   publicWebApi: false,
 };
 

@@ -138,8 +138,8 @@ function createFakeNara(
       onChange: () => () => {},
     },
     reachesOthers: async () => checksLeft-- > 0,
-    packFriends: async () => accept("{}"),
-    unpackFriends: async () => accept(undefined),
+    userData: { load: async () => accept(undefined) },
+    importUserData: async () => accept(undefined),
     stash: {
       write: (text) => {
         note = { text, savedAtMs: 1_767_225_600_000 };
@@ -147,19 +147,12 @@ function createFakeNara(
       },
       note: () => note,
       earlier: () => undefined,
-      exportSealed: () => note?.text ?? "",
-      importSealed: (text) => {
-        note = text === "" ? note : { text, savedAtMs: 1_767_225_600_000 };
-      },
     },
     setMemory: (next) => {
       settings = { ...settings, memory: next };
     },
     setTransport: (next) => {
       settings = { ...settings, transport: next };
-    },
-    setManners: (next) => {
-      settings = { ...settings, manners: next };
     },
     setPublicWebApi: (next) => {
       settings = { ...settings, publicWebApi: next };

@@ -1,7 +1,7 @@
 /** A key-value store in memory that can be told to fail. */
-import type { KeyValues } from "../key-values.ts";
+import type { Database, KeyValues } from "../key-values.ts";
 
-export interface MemoryValues extends KeyValues {
+export interface MemoryValues extends Database, KeyValues {
   readonly stored: Map<string, unknown>;
   /** Every later access fails with this reason; undefined lets it work again. */
   failWith(reason: string | undefined): void;
@@ -26,6 +26,17 @@ export function createMemoryValues(entries: Readonly<Record<string, unknown>> = 
     set: async (key, value) => {
       await reach();
       stored.set(key, structuredClone(value));
+    },
+    list: async (prefix) => {
+      await reach();
+      return structuredClone([...stored].filter(([key]) => key.startsWith(prefix)));
+    },
+    write: async (batch) => {
+      await reach();
+      for (const [key, value] of batch) {
+        if (value === undefined) stored.delete(key);
+        else stored.set(key, structuredClone(value));
+      }
     },
     update: async (key, change) => {
       await reach();

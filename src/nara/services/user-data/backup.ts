@@ -1,10 +1,12 @@
 /** Exports and imports all user data, for backup files. Also migrates the formats of version 0.2. */
 import * as v from "valibot";
-import { accept, refuse } from "../../base/outcome.ts";
+import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { parseJsonAs } from "../../base/schemas.ts";
+import type { Texts } from "../../base/texts.ts";
 import { service } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
 import { recordSchema } from "../../user-data/records.ts";
+import type { Transaction } from "../../user-data/user-data.ts";
 import { migrateFriends } from "../friends/migration.ts";
 import { migrateNotes } from "../stash/note-store.ts";
 
@@ -13,6 +15,22 @@ const snapshotSchema = v.union([
   // Version 0.2.
   v.object({ sealedNote: v.string(), friends: v.string() }),
 ]);
+
+const dryRun: Transaction = { set() {}, delete() {}, setLocal() {} };
+
+/** Validates an export for the nara with this public key. It needs no running nara. */
+export function parseSnapshot(
+  json: string,
+  publicKey: string,
+  texts: Texts,
+): Outcome<v.InferOutput<typeof snapshotSchema>> {
+  const { damagedBackup, foreignBackup } = texts.userData;
+  const snapshot = parseJsonAs(snapshotSchema, json);
+  if (snapshot === undefined) return refuse(damagedBackup);
+  if ("records" in snapshot)
+    return snapshot.owner === publicKey ? accept(snapshot) : refuse(foreignBackup);
+  return migrateFriends(snapshot.friends, dryRun) ? accept(snapshot) : refuse(damagedBackup);
+}
 
 export const createBackup = () =>
   service("backup", [], (nara) => {
@@ -27,17 +45,13 @@ export const createBackup = () =>
       });
 
     const importUserData = (json: string) => {
-      const { damagedBackup, foreignBackup } = nara.texts().userData;
-      const snapshot = parseJsonAs(snapshotSchema, json);
-      if (snapshot === undefined) return refuse(damagedBackup);
-      if ("records" in snapshot) {
-        const isMine = snapshot.owner === me.publicKey;
-        return isMine ? userData.merge(snapshot.records) : refuse(foreignBackup);
-      }
-      return userData.transact((transaction) => {
+      const parsed = parseSnapshot(json, me.publicKey, nara.texts());
+      if (!parsed.ok) return parsed;
+      const snapshot = parsed.value;
+      if ("records" in snapshot) return userData.merge(snapshot.records);
+      return userData.update((transaction) => {
         migrateNotes(nara)(snapshot.sealedNote, transaction);
-        const isValid = migrateFriends(snapshot.friends, transaction);
-        return isValid ? accept(undefined) : refuse(damagedBackup);
+        migrateFriends(snapshot.friends, transaction);
       });
     };
 

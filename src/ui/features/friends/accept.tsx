@@ -51,7 +51,7 @@ const Offer = (props: { readonly invitation: InvitationView }) => {
   const { replace } = useViews();
   const answer = createAnswer();
   const naming = createSettingChanges();
-  const lacksNickname = client.settings().manners.nickname === "";
+  const lacksNickname = client.view.preferences.nickname === "";
   const [nickname, setNickname] = createSignal("");
   /** Without a connection, the person would not learn that the invitation was withdrawn. */
   const isConnected = (): boolean => client.view.plaza.state === "open";
@@ -63,7 +63,7 @@ const Offer = (props: { readonly invitation: InvitationView }) => {
   const accept = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     if (!isConnected() || answer.busy() || naming.answer.busy()) return;
-    if (nickname() !== "" && !(await naming.changeManners({ nickname: nickname() }))) return;
+    if (nickname() !== "" && !(await naming.setPreferences({ nickname: nickname() }))) return;
     const asked = client.ask("acceptInvitation", [props.invitation.code]);
     const friend = await answer.waitFor(asked, texts.accepting);
     // This also removes the secret from the address and from the history.

@@ -24,15 +24,15 @@ export const Invite = () => {
   const texts = useTexts("inviting");
   const dates = useTexts("dates");
   const answer = createAnswer();
-  const lacksNickname = client.settings().manners.nickname === "";
+  const lacksNickname = client.view.preferences.nickname === "";
   const naming = createSettingChanges();
   const [nickname, setNickname] = createSignal("");
   /** It is saved at once, because the link beside it must contain it. */
   const changeNickname = (typed: string): void => {
     setNickname(typed);
-    void naming.changeManners({ nickname: typed });
+    void naming.setPreferences({ nickname: typed });
   };
-  const links = () => view.friends.invitations.filter(({ askedKey }) => askedKey === "");
+  const links = () => view.friends.invitations.filter(({ askedKey }) => askedKey === undefined);
   // The code changes with the nickname, so the time of expiry identifies an invitation.
   const [shownExpiryMs, setShownExpiryMs] = createSignal<number>();
   // A used one is not offered again, because a removed friend cannot use it twice.

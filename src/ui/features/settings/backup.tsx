@@ -1,4 +1,4 @@
-/** A backup is a file with the soul of a nara and its belongings. Restoring one first shows whose it is, and warns. */
+/** A backup is a file with the soul of a nara and its user data. Restoring one first shows whose it is, and warns. */
 
 import { createSignal, Show } from "solid-js";
 import type { CommandResults } from "../../../worker/protocol.ts";
@@ -9,7 +9,7 @@ import { TextField } from "../../components/fields.tsx";
 import { FriendsStayWarning } from "../../components/friends-stay-warning.tsx";
 import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 import { saveBackup } from "./save-backup.ts";
-import { largestSoulFileBytes, readSoulFile } from "./soul-file.ts";
+import { type Backup, largestSoulFileBytes, readSoulFile } from "./soul-file.ts";
 
 interface ImportSoulProps {
   /** Name of the nara that the import replaces; "" for none. */
@@ -20,20 +20,18 @@ interface ImportSoulProps {
 export const ImportSoul = (props: ImportSoulProps) => {
   const page = usePage();
   const texts = useTexts("backup");
-  const [entered, setEntered] = createSignal({ soul: "", name: "", belongings: "" });
+  const [entered, setEntered] = createSignal<Backup>({ soul: "", name: "" });
   const [found, setFound] = createSignal<CommandResults["inspect-soul"]>();
   const answer = createAnswer();
-  const edit = (some: Partial<ReturnType<typeof entered>>): void => {
+  const edit = (some: Partial<Backup>): void => {
     setEntered({ ...entered(), ...some });
     setFound(undefined);
   };
-  const isNothingNew = () => found()?.same === true && entered().belongings === "";
+  const isNothingNew = () => found()?.same === true && entered().userData === undefined;
   const inspect = async (event?: SubmitEvent): Promise<void> => {
     event?.preventDefault();
     if (entered().soul.trim() === "") return answer.show(texts.nothingChosen);
-    const result = await answer.waitFor(
-      page.client.ask("inspect-soul", { soul: entered().soul, name: entered().name }),
-    );
+    const result = await answer.waitFor(page.client.ask("inspect-soul", entered()));
     if (result.ok) setFound(result.value);
   };
   const readFile = async (file: File | undefined): Promise<void> => {

@@ -1,4 +1,4 @@
-/** Downloads the present nara as a file: its soul, note, friends and letters. */
+/** Downloads the present nara as a file: its soul and all user data. */
 import type { PageContext } from "../../base/page-context.ts";
 import type { CommandAnswer } from "../../components/answer.tsx";
 import { downloadFile } from "../../components/download-file.ts";
@@ -8,10 +8,10 @@ export async function saveBackup(page: PageContext, answer: CommandAnswer): Prom
   const exported = await answer.waitFor(page.client.ask("export-soul", {}));
   if (!exported.ok) return;
   // A nara that cannot run still has its soul saved.
-  const belongings = await page.client.ask("export-belongings", {});
-  const lines = [exported.value.soul, ...(belongings.ok ? [belongings.value] : [])];
+  const userData = await page.client.ask("exportUserData", []);
+  const lines = [exported.value.soul, ...(userData.ok ? [userData.value] : [])];
   const file = soulFileName(exported.value.name);
   downloadFile(file, new Blob([`${lines.join("\n")}\n`], { type: "text/plain" }));
   const { downloaded, onlySoul } = page.catalogue.backup;
-  answer.show(belongings.ok ? downloaded(file) : `${downloaded(file)} ${onlySoul}`);
+  answer.show(userData.ok ? downloaded(file) : `${downloaded(file)} ${onlySoul}`);
 }

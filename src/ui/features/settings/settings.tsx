@@ -74,8 +74,8 @@ const Nickname = () => {
   const { client } = usePage();
   const texts = useTexts("settings");
   const { tooLong } = useTexts("name");
-  const { answer, changeManners } = createSettingChanges();
-  const saved = createMemo(() => client.settings().manners.nickname);
+  const { answer, setPreferences } = createSettingChanges();
+  const saved = createMemo(() => client.view.preferences.nickname);
   const [typed, setTyped] = createSignal(saved());
   const isTooLong = (): boolean => excessCharacters(cleanText(typed()), nicknameLimit) > 0;
   // A nara that comes back brings its own nickname.
@@ -83,7 +83,7 @@ const Nickname = () => {
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     answer.show("");
-    if (isTooLong() || !(await changeManners({ nickname: typed() }))) return;
+    if (isTooLong() || !(await setPreferences({ nickname: typed() }))) return;
     setTyped(saved());
     answer.show(client.storage() === "working" ? texts.saved : texts.notSaved);
   };
@@ -109,17 +109,17 @@ const night = { fromMinute: 22 * 60, toMinute: 7 * 60 };
 const Manners = () => {
   const { client } = usePage();
   const texts = useTexts("settings");
-  const { answer, changeManners } = createSettingChanges();
-  const manners = () => client.settings().manners;
+  const { answer, setPreferences } = createSettingChanges();
+  const manners = () => client.view.preferences;
   let hours = manners().quietHours ?? night;
   const changeTime = (end: keyof typeof night, typed: string): void => {
     hours = { ...hours, [end]: parseMinute(typed) ?? hours[end] };
     if (hours.fromMinute === hours.toMinute) answer.show(texts.sameTimes);
-    else void changeManners({ quietHours: hours });
+    else void setPreferences({ quietHours: hours });
   };
   const toggleQuietHours = (isOn: boolean) => {
     hours = night;
-    return changeManners({ quietHours: isOn ? hours : null });
+    return setPreferences({ quietHours: isOn ? hours : null });
   };
   return (
     <section class="group">
@@ -129,7 +129,7 @@ const Manners = () => {
           <Toggle
             {...texts[manner]}
             isOn={manners()[manner]}
-            onChange={(isOn) => changeManners({ [manner]: isOn })}
+            onChange={(isOn) => setPreferences({ [manner]: isOn })}
           />
         )}
       </For>

@@ -3,7 +3,7 @@ import { readSoulFile, soulFileName } from "./soul-file.ts";
 
 test("a soul file is read as it was written", () => {
   expect(readSoulFile(soulFileName("noisy-bear-189"), '5Kd3soul\n{"a": 1}\n')).toEqual({
-    belongings: '{"a": 1}',
+    userData: '{"a": 1}',
     soul: "5Kd3soul",
     name: "noisy-bear-189",
   });

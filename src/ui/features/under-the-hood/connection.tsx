@@ -105,7 +105,7 @@ const Mesh = () => {
 const Privacy = () => {
   const { client } = usePage();
   const texts = useTexts("privacy");
-  const { answer, change, changeManners } = createSettingChanges();
+  const { answer, change, setPreferences } = createSettingChanges();
   const { mesh } = client.view;
   return (
     <Section title={texts.title}>
@@ -114,8 +114,8 @@ const Privacy = () => {
           {(manner) => (
             <Toggle
               {...texts[manner]}
-              isOn={client.settings().manners[manner]}
-              onChange={(isOn) => changeManners({ [manner]: isOn })}
+              isOn={client.view.preferences[manner]}
+              onChange={(isOn) => setPreferences({ [manner]: isOn })}
             />
           )}
         </For>

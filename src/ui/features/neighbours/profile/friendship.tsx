@@ -79,9 +79,7 @@ export const AskToBeFriends = (props: {
   const inviting = useTexts("inviting");
   const answer = createAnswer();
   const asked = () =>
-    client.view.friends.invitations.find(
-      ({ askedKey }) => askedKey !== "" && askedKey === props.nara.publicKey,
-    );
+    client.view.friends.invitations.find(({ askedKey }) => askedKey === props.nara.publicKey);
   // One button does both, so that it keeps the focus.
   const askOrWithdraw = () => {
     const code = asked()?.code;

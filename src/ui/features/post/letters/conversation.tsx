@@ -49,7 +49,9 @@ const Letters = (props: { readonly friend: FriendView }) => {
   const { client, names } = usePage();
   const texts = useTexts("letters");
   const { key } = props.friend;
-  const history = askNara("historyWith", () => [key], { again: () => props.friend.revision });
+  const history = askNara("historyWith", () => [key] as [string], {
+    again: () => props.friend.revision,
+  });
   const letters = createMemo(() => history.value()?.filter(({ type }) => type === "letter") ?? []);
   const [shownCount, setShownCount] = createSignal(lettersAtOnce + props.friend.unreadLetters);
   let list!: HTMLUListElement;

@@ -3,13 +3,13 @@ import { letters } from "../../../../locales/en/letters.ts";
 import { whereaboutsOf } from "./letter-state.ts";
 
 test.each([
-  ["waiting", "unreachable", /^Waiting here.*as soon as it can/, false],
-  ["waiting", "none", /^Waiting here.*only while you and Ana are both online/, false],
+  ["pending", "unreachable", /^Waiting here.*as soon as it can/, false],
+  ["no-mailbox", "none", /^Waiting here.*only while you and Ana are both online/, false],
   ["no-mailbox", "open", /^Waiting here.*only while you are both here/, false],
-  ["kept", "open", /^At the post office/, false],
+  ["sent", "open", /^At the post office/, false],
   ["delivered", "none", /^Delivered $/, false],
   ["full", "open", /mailbox is full.*kept here.*tries again/, true],
-  ["refused", "open", /^Refused Ana takes no letters/, true],
+  ["rejected", "open", /^Refused Ana takes no letters/, true],
 ] as const)(
   "a letter that is %s while the post office is %s",
   (state, office, words, isRefusal) => {

@@ -19,7 +19,6 @@ export function whereaboutsOf(
   if (state === "unread" || state === "read") return undefined;
   const label = texts.states[state];
   if (state === "delivered") return { label, next: "", isRefusal: false };
-  const nextOf =
-    state === "waiting" && postOffice === "none" ? texts.noPostOffice : texts.next[state];
-  return { label, next: nextOf(friendName), isRefusal: state === "full" || state === "refused" };
+  const nextOf = postOffice === "none" ? texts.noPostOffice : texts.next[state];
+  return { label, next: nextOf(friendName), isRefusal: state === "full" || state === "rejected" };
 }
