@@ -1,6 +1,6 @@
 /**
- * Measures how long a new nara needs to fetch and verify 50,000 events from five residents of a
- * server, through the relay.
+ * Measures how long a new nara without guides needs to fetch and verify 50,000 events from five
+ * residents of a server, through the relay.
  */
 import { WebSocket } from "ws";
 import { createSystemClock } from "../src/adapters/clock.ts";
@@ -154,7 +154,8 @@ async function measureBootMs(port: number, required: number): Promise<number> {
   const nara = createNara({
     identity,
     memory: memoryProfile("hog"),
-    ports: { ...shared, mesh: { ...mesh, send }, plaza },
+    // A nara with guides fetches only the latest events, not the history.
+    ports: { ...shared, mesh: { ...mesh, send, guides: () => [] }, plaza },
   });
   return new Promise<number>((resolve, reject) => {
     nara.runtime.ledger.onAdd(() => {
