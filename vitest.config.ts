@@ -5,8 +5,6 @@ const memoryTests = ["src/nara/ledger/shared-texts.test.ts", "src/tunnel/byte-qu
 
 /** Files that take long, or need another program. Only the project "slow" runs them. */
 const slowTests = "**/*.slow.test.ts";
-/** They check that the page comes within two seconds, so they run while no other test uses the processors. */
-const floodTests = "tests/server/{floods,relay-attacks}.test.ts";
 
 /** For projects that start the built server. */
 const globalSetup = ["tests/server/support/build.ts"];
@@ -32,19 +30,21 @@ const projects = {
   isolated: { include: memoryTests, exclude: [slowTests] },
   server: {
     include: ["tests/server/*.test.ts"],
-    exclude: [floodTests, slowTests],
+    exclude: [slowTests],
     isolate: false,
     globalSetup,
-    testTimeout: 40_000,
   },
-  floods: { include: [floodTests], isolate: false, globalSetup, testTimeout: 40_000 },
   // It needs nats-server, and waits most of its time.
   cluster: { include: ["tests/nats/cluster.test.ts"], globalSetup },
   slow: { include: [`{src,tests}/${slowTests}`], globalSetup },
 };
 
-/** Many tests run networks for hours of virtual time, and slow machines need real seconds for it. */
-const timeouts = { testTimeout: 180_000, hookTimeout: 180_000 };
+/** They only detect hangs. Many tests simulate hours, which takes a busy machine many real seconds. */
+const timeouts = {
+  testTimeout: 180_000,
+  hookTimeout: 180_000,
+  expect: { poll: { timeout: 60_000 } },
+};
 
 export default defineConfig({
   test: {

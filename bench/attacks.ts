@@ -6,6 +6,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import type { Browser } from "@playwright/test";
 import { visitAfterBirth } from "../tests/e2e/support/nara-page.ts";
 import { listenToPlaza, type PlazaMessage } from "../tests/e2e/support/plaza-listener.ts";
+import { maxPageLoadMs, reportAttackTests } from "./attack-tests.ts";
 import { type RunningAttacks, startAttacks } from "./attack-traffic.ts";
 import { type BuiltServer, resourcesOf, startBuiltServer } from "./built-server.ts";
 import { withChromium } from "./chromium.ts";
@@ -26,7 +27,6 @@ const full: Schedule = { pages: 3, settleMs: 30_000, attackMs: 600_000, recoverM
 const small: Schedule = { pages: 1, settleMs: 6_000, attackMs: 8_000, recoverMs: 1_000 };
 const heapMegabytes = 512;
 const residents = 7;
-const maxPageLoadMs = 2_000;
 /** The residents remember more than at the start, and Node does not give all free memory back. */
 const maxGrowth = 1.25;
 
@@ -38,6 +38,7 @@ export async function run({ isSmall, minutes }: BenchOptions): Promise<void> {
     [`--max-old-space-size=${heapMegabytes}`],
   );
   await withChromium((browser) => measure(server, browser, schedule)).finally(server.stop);
+  await reportAttackTests(isSmall);
 }
 
 async function measure(server: BuiltServer, browser: Browser, schedule: Schedule): Promise<void> {

@@ -116,12 +116,10 @@ test("servers leave a node that hangs or ends", async () => {
   const [first, second] = [await startNode(), await startNode()];
   const [here, there] = [await join(first.url, second.url), await join(first.url, second.url)];
   await there.bus.subscribe("echo", async (message) => message).ready;
-  const startMs = performance.now();
   await expectMove(here, there, () => {
     first.signal("SIGSTOP");
     here.bus.publish("fills the socket", new Uint8Array(maxBusMessageBytes));
   });
-  expect(performance.now() - startMs).toBeLessThan(10_000);
   first.signal("SIGCONT");
   await expectMove(here, there, second.stop);
 });

@@ -4,6 +4,7 @@ import { readdirSync } from "node:fs";
 import type { Socket } from "node:net";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { expectBoundedMemory, expectPage } from "./support/bystander.ts";
 import { apiPortsOf, serverForFile } from "./support/fixtures.ts";
 import {
   chatTopic,
@@ -16,7 +17,6 @@ import { buildFolder } from "./support/server.ts";
 import {
   getText,
   rawSocket,
-  statusAt,
   textUntilClosed,
   upgradeText,
   writeBytewise,
@@ -105,12 +105,11 @@ const newAttacker = (): string => `127.9.${++attackers}.1`;
 /** @param call how the visitor's request reaches the server */
 async function expectOthersAreServed(call = {}): Promise<void> {
   for (let round = 0; round < 3; round++) {
-    const startMs = performance.now();
-    expect(await statusAt(server, "/", { from: "127.2.0.2", ...call })).toBe(200);
-    expect(performance.now() - startMs).toBeLessThan(2000);
+    await expectPage(server, { from: "127.2.0.2", ...call });
     await Promise.all(bystanders.map((client) => client.ping()));
   }
   (await joinPlaza(server, "newcomer", { from: "127.2.0.2", ...call })).cut();
+  expectBoundedMemory(server);
 }
 
 /** Opens connections in small groups, so that the system's queue of new connections has room. */

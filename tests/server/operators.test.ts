@@ -22,7 +22,7 @@ import { ask, newsOf, statusAt } from "./support/web-client.ts";
 const newFolder = foldersForFile();
 const village = "/mqtt/blog.example";
 const keepsSouls = { without: ["--souls"] };
-const soon = (check: () => unknown) => vi.waitFor(check, { timeout: 10_000, interval: 25 });
+const soon = (check: () => unknown) => vi.waitFor(check, { timeout: 60_000, interval: 25 });
 const newPlace = (): string => `/moving/${randomBytes(16).toString("hex")}`;
 const soulOf = (name: string): string => formatSoul(bindSoul(new Uint8Array(32).fill(1), name));
 

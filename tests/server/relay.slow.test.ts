@@ -43,7 +43,7 @@ test.concurrent("the relay publishes the kept chau of a nara that does not come 
   const [earlier, latest] = [chauOf("alice"), chauOf("alice")];
   await visit("alice", earlier, latest);
   expect(published).toEqual([]);
-  await until(() => published.length > 0, 60_000);
+  await until(() => published.length > 0);
   expect(published).toEqual([latest]);
 });
 

@@ -158,9 +158,7 @@ test("the list of naras has tunnels, residents and announced naras, but not the 
   await until(async () => (await call(carol.address)).status === 503);
   await own.announce({ far: "8.8.4.4:7433" });
   // The hey_there of the resident may have ended the wait before.
-  await expect
-    .poll(() => bob.client.hints?.("far"), { timeout: 10_000, interval: 500 })
-    .toHaveLength(1);
+  await expect.poll(() => bob.client.hints?.("far"), { interval: 500 }).toHaveLength(1);
   const listed = await alice.client.hints?.();
   const bobsHint = { name: "bob", publicKey: keyOf("bob"), meshIp: bob.address };
   expect(listed).toHaveLength(3);

@@ -190,7 +190,7 @@ test("a broker whose answer to a ping waits behind other messages is not given u
       dup: false,
       retain: false,
     });
-    await vi.waitUntil(() => alice.heard.length > heard, { interval: 1 });
+    await vi.waitUntil(() => alice.heard.length > heard, { interval: 1, timeout: 60_000 });
     vi.advanceTimersByTime(15_000);
     expect(alice.link.publish("nara/plaza/howdy", bytes("hey"), 0)).toBe(true);
   }

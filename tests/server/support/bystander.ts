@@ -2,8 +2,37 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, onTestFinished } from "vitest";
 import { call, startRelay } from "./relay.ts";
+import type { StartedServer } from "./server.ts";
+import { type Call, statusAt } from "./web-client.ts";
+
+declare module "vitest" {
+  interface TaskMeta {
+    /** It depends on the machine, so only `npm run bench -- attacks` compares it with a budget. */
+    slowestPageLoadMs?: number;
+  }
+}
 
 export const attacker = "127.66.6.6";
+
+/** Expects that a visitor gets the page, and records how long that took. */
+export async function expectPage(
+  server: StartedServer,
+  request: Call,
+  onFinished = onTestFinished,
+) {
+  const startMs = performance.now();
+  expect(await statusAt(server, "/", { from: "127.0.0.2", ...request })).toBe(200);
+  const durationMs = performance.now() - startMs;
+  onFinished(({ task: { meta } }) => {
+    meta.slowestPageLoadMs = Math.max(meta.slowestPageLoadMs ?? 0, durationMs);
+  });
+}
+
+/** Checks the peak resident memory, which includes the buffers outside the heap. */
+export function expectBoundedMemory({ pid }: StartedServer): void {
+  const peakKb = /VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1];
+  expect(Number(peakKb)).toBeLessThan(512 * 1024);
+}
 
 /** Starts a server with a small heap for one test, and connects alice to it. */
 export async function startWithBystander(onFinished = onTestFinished) {
@@ -14,13 +43,10 @@ export async function startWithBystander(onFinished = onTestFinished) {
   const processFolder = `/proc/${relay.server.pid}`;
 
   const expectService = async (): Promise<void> => {
-    const startMs = performance.now();
-    expect((await call(relay.address, { from: "127.0.0.2" })).status).toBe(200);
-    expect(performance.now() - startMs).toBeLessThan(2_000);
+    await expectPage(relay.server, {}, onFinished);
     expect((await call(alice.address, { from: "127.0.0.2" })).text).toBe("alice");
     expect(alice.client.trouble()).toBe("");
-    const peakKb = /VmHWM:\s*(\d+)/.exec(readFileSync(`${processFolder}/status`, "utf8"))?.[1];
-    expect(Number(peakKb)).toBeLessThan(512 * 1024);
+    expectBoundedMemory(relay.server);
   };
   /** Checks the service again and again while the attack lasts, and once after it. */
   const expectServiceDuring = async (attack: Promise<unknown>): Promise<void> => {

@@ -44,7 +44,7 @@ export function sourceOf(name: string): string {
   return `127.${[0, 1, 2].map((at) => 100 + (digest.readUInt8(at) % 150)).join(".")}`;
 }
 
-export const until = <Value>(check: () => Value | Promise<Value>, timeout = 20_000) =>
+export const until = <Value>(check: () => Value | Promise<Value>, timeout = 60_000) =>
   vi.waitUntil(check, { timeout, interval: 25 });
 
 export function answerTo(
