@@ -87,6 +87,7 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "base",
     "store",
     "cluster",
+    "api",
     "entry",
     "plaza",
     "relay",
@@ -152,7 +153,7 @@ const layers: readonly Layer[] = [
   },
   {
     folder: "src/tunnel/",
-    rule: "the tunnel imports itself, codecs and contracts of the nara: both its ends use it",
+    rule: "the tunnel imports itself, noble, and codecs and contracts of the nara: both its ends use it",
     mayImport: (target) =>
       startsWithAny(target, "src/tunnel/", "src/nara/codec/") ||
       isOneOf(
@@ -160,6 +161,8 @@ const layers: readonly Layer[] = [
         "src/nara/base/outcome.ts",
         "src/nara/base/ports.ts",
         "src/nara/base/mesh-transport.ts",
+        "@noble/ciphers",
+        "@noble/hashes",
       ),
   },
   {

@@ -2,14 +2,16 @@
  * Writes the reference pages that follow from tables in the code. After a change of such a table, run
  * `npx vitest run tests/reference-pages.test.ts --update`.
  */
+
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { limits } from "../src/server/base/limits.ts";
 import type { Rate } from "../src/server/base/token-bucket.ts";
 import { usage } from "../src/server/options/given-options.ts";
 import { optionRows } from "../src/server/options/option-table.ts";
+import type { Growth } from "../src/server/store/daily-quota.ts";
 
-type Limit = number | Rate | { readonly keptMs: number; readonly maxEntries: number };
+type Limit = Growth | number | Rate | { readonly keptMs: number; readonly maxEntries: number };
 type Units = readonly (readonly [size: number, name: string])[];
 
 const byteUnits: Units = [
@@ -84,6 +86,7 @@ function page(title: string, source: string, lines: readonly string[]): string {
 function limitText(name: string, limit: Limit): string {
   if (typeof limit === "number") return amountText(name, limit);
   if ("keptMs" in limit) return `${limit.maxEntries} for ${inUnits(limit.keptMs, timeUnits)}`;
+  if ("entries" in limit) return `${limit.entries} entries, ${inUnits(limit.bytes, byteUnits)}`;
   const { perSecond, burst } = limit;
   const rate =
     perSecond < 1 ? `${perSecond * 60} a minute` : `${amountText(name, perSecond)} a second`;

@@ -1,4 +1,5 @@
 /** Connects a nara to a server: to its relay, and to its plaza or another one. */
+
 import type {
   Cancel,
   Clock,
@@ -8,6 +9,7 @@ import type {
   PlazaLink,
   Ports,
 } from "../nara/base/ports.ts";
+import type { ServerApi } from "../nara/base/server-api.ts";
 import type { CurrentTexts } from "../nara/base/texts.ts";
 import { waitAtMost } from "../nara/base/wait-at-most.ts";
 import type { Identity } from "../nara/identity/identity.ts";
@@ -38,6 +40,8 @@ export interface ServerConnectionParts extends Pick<Ports, "clock" | "random"> {
 export interface ServerConnection {
   readonly plaza: Plaza;
   readonly mesh: TunnelClient;
+  /** Absent without a relay. */
+  readonly server?: ServerApi;
 }
 
 const noRelay: TunnelClient = {
@@ -58,24 +62,26 @@ export function connectToServer(parts: ServerConnectionParts): ServerConnection 
   if (parts.isOnWebsite) return connectOnWebsite(plazaAt(plazaUrl), noRelay);
   if (relayUrl === "") return { plaza: withNewClientIds(plazaAt(plazaUrl)), mesh: noRelay };
   const isPlazaOfServer = new URL("/", plazaUrl).href === new URL("/", relayUrl).href;
-  const mesh = createTunnelClient({
+  const { server, ...mesh } = createTunnelClient({
     clock,
     random,
     url: relayUrl,
     openSocket,
     identity: { name, id, keyPair },
+    seed: identity.soul.seed,
     inVillage: isPlazaOfServer ? { near: parts.invitedBy ?? "" } : undefined,
   });
   const plazaIn = (village: number): Plaza =>
     // The nara announces its mesh address when the plaza opens, so others must be able to call it there.
     withOpenListener(plazaAt(urlOfVillage(plazaUrl, village)), mesh.reconnectNow);
   // At the server, two clients may have the same id (src/server/plaza/client-session.ts).
-  if (isPlazaOfServer) return { plaza: plazaAfterWelcome(plazaIn, mesh, clock), mesh };
+  if (isPlazaOfServer) return { plaza: plazaAfterWelcome(plazaIn, mesh, clock), mesh, server };
   // The server and its residents know nobody at another plaza.
   const { findOwners: _, ...withoutVillages } = mesh;
   return {
     plaza: withNewClientIds(plazaIn(firstVillage)),
     mesh: { ...withoutVillages, guides: () => [] },
+    server,
   };
 }
 

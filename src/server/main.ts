@@ -44,7 +44,7 @@ await run(
       options,
       log,
       pageFolder,
-      createResident: (identity, ports, memory, extraServices) =>
+      createResident: (identity, ports, memory) =>
         createResidentNara({
           identity,
           ports,
@@ -52,7 +52,6 @@ await run(
           transport: options.transport,
           manners: options.manners,
           memory,
-          extraServices,
           // Nobody writes notes for souls that the server has made itself.
           mayHaveNote: typeof options.souls === "string" && !identity.isNewborn,
           ...(options.api !== undefined && { webApi: createNaraWebApi }),

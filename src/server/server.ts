@@ -12,8 +12,8 @@ import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Log, Ports } from "../nara/base/ports.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { MemoryProfile } from "../nara/identity/memory-mode.ts";
-import type { Service } from "../nara/runtime/service.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
+import { createApi } from "./api/api.ts";
 import type { ServerContext } from "./base/context.ts";
 import { createWarn } from "./base/log.ts";
 import { createMetrics } from "./base/metrics.ts";
@@ -37,13 +37,11 @@ import { createPushEgress } from "./relay/push-egress.ts";
 import type { Relay } from "./relay/relay.ts";
 import { createRelay } from "./relay/relay.ts";
 import { resolveHost } from "./relay/resolve.ts";
-import { createBells } from "./residents/bells.ts";
 import { readEarlierFiles } from "./residents/earlier-files.ts";
 import { openEmbeddedNaras } from "./residents/embedded-naras.ts";
 import { createHeapGuard, watchHeap } from "./residents/heap-guard.ts";
 import type { OwnResidents } from "./residents/own-residents.ts";
 import { prepareResidents } from "./residents/own-residents.ts";
-import { openPostOffice } from "./residents/post-office.ts";
 import { openPushNotifier } from "./residents/push-notifier.ts";
 import { chooseResidents } from "./residents/resident-souls.ts";
 import type { Resident } from "./residents/residents.ts";
@@ -60,12 +58,7 @@ export interface ServerParts {
   readonly pageFolder: string;
   /** Benchmarks replace `limits.source`. */
   readonly sourceLimits?: SourceLimits;
-  createResident(
-    identity: Identity,
-    ports: Ports,
-    memory: MemoryProfile,
-    services: readonly Service[],
-  ): Resident;
+  createResident(identity: Identity, ports: Ports, memory: MemoryProfile): Resident;
 }
 
 export interface RunningServer {
@@ -146,7 +139,7 @@ async function startParts(
     async startResidents(village, plaza): Promise<VillageResidents> {
       if (typeof village === "number") return residents.start(village, plaza);
       const create = (identity: Identity, ports: Ports) =>
-        createResident(identity, ports, websiteMemory, []);
+        createResident(identity, ports, websiteMemory);
       return startWebsiteResidents({ ...context, create }, plaza);
     },
   });
@@ -166,19 +159,21 @@ async function startParts(
   const pats = openPatCounter(shared);
   const earlier = readEarlierFiles(souls.file, log);
   const embeddedNaras = await openEmbeddedNaras({ store, bus, homes }, earlier.looks);
-  const postOffice = openPostOffice({
-    store,
-    notifier,
-    bells: createBells(bus, homes),
+  const api = createApi({
+    ...shared,
+    isSyncEnabled: options.sync,
+    ownerOf: async (name) => relay?.names.ownerOf(name),
+    villageOf: homes.homeOf,
     lookUp: embeddedNaras.lookUp,
-    takePats: ({ key }) => pats.take(key),
+    takePats: pats.take,
   });
+  atStop(api.stop);
   const residents: OwnResidents = must(
     await prepareResidents({
       ...{ ...shared, options, souls, homes, embeddedNaras },
       earlierSummaries: earlier.summaries,
       relay: () => relay,
-      create: (village, ...nara) => createResident(...nara, [postOffice(village)]),
+      create: createResident,
     }),
   );
   const relay: Relay | undefined =
@@ -186,6 +181,7 @@ async function startParts(
     createRelay(
       {
         ...shared,
+        api,
         villages,
         homes,
         guidesOf: residents.guidesOf,

@@ -25,6 +25,8 @@ export const addressKeptMs = 30_000;
 /** A name of 63 code points with 4 bytes each and a host of 255 characters fit easily. */
 export const maxHandshakeBytes = 4 * 1024;
 const nonceBytes = 32;
+/** The close reason of a server that offers no tunnels. */
+export const noMeshReason = "this server has no mesh";
 /** Go naras live there, and all naras of a server that has few. */
 export const firstVillage = 1;
 
@@ -62,6 +64,8 @@ export interface Welcome {
   readonly village: number;
   /** The residents of that village. Older relays name none. */
   readonly guides: readonly Guide[];
+  /** The ephemeral X25519 key for the server API (api-channel.ts). Older relays have no API. */
+  readonly sessionKey?: Uint8Array | undefined;
 }
 
 /** The nara that answers a challenge. */
@@ -74,12 +78,13 @@ export interface TunnelIdentity {
 export const challengeText = ({ nonce, host, timeMs }: Challenge): string =>
   JSON.stringify({ versions: [tunnelVersion], nonce: encodeBase64(nonce), host, time: timeMs });
 
-export const welcomeText = ({ address, village, guides }: Welcome): string =>
+export const welcomeText = ({ address, village, guides, sessionKey }: Welcome): string =>
   JSON.stringify({
     version: tunnelVersion,
     address,
     village,
     guides: guides.slice(0, maxGuides).map(({ name, publicKey }) => ({ name, key: publicKey })),
+    session: sessionKey && encodeBase64(sessionKey),
   });
 
 /**
@@ -169,12 +174,13 @@ export function readAnswer(
 }
 
 export function readWelcome(text: string): Outcome<Welcome> {
-  const { version, address, village, guides } = readObject(text) ?? {};
+  const { version, address, village, guides, session } = readObject(text) ?? {};
   return version === tunnelVersion && typeof address === "string" && address.length <= 255
     ? accept({
         address,
         village: (isCount(village) && village) || firstVillage,
         guides: readGuides(guides),
+        sessionKey: typeof session === "string" ? decodeBase64(session) : undefined,
       })
     : refuse("the relay sent an invalid welcome");
 }

@@ -1,9 +1,11 @@
 /** Several naras on one plaza and one mesh, under virtual time. */
+
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNodeCrypto, createServerCrypto } from "../../src/adapters/crypto/server-crypto.ts";
 import { noMesh } from "../../src/adapters/no-mesh.ts";
 import type { Guide, MeshTransport } from "../../src/nara/base/mesh-transport.ts";
 import type { Crypto, Plaza } from "../../src/nara/base/ports.ts";
+import type { ServerApi } from "../../src/nara/base/server-api.ts";
 import type { CurrentTexts } from "../../src/nara/base/texts.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import type { HostInfo } from "../../src/nara/identity/host.ts";
@@ -45,6 +47,7 @@ export interface Network {
     options?: {
       readonly seed?: string;
       readonly plaza?: Plaza;
+      readonly server?: ServerApi | undefined;
       readonly meshIp?: string;
       readonly memory?: MemoryProfile;
       readonly transport?: TransportChoice;
@@ -115,6 +118,7 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
         isNewborn = false,
         wrapMesh,
         deviceStore,
+        server,
         ...ways
       } = others;
       const plain = meshIp === undefined ? noMesh : mesh.join(meshIp);
@@ -128,6 +132,7 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
         ports: {
           clock,
           crypto,
+          server,
           plaza: {
             ...plaza,
             connect: (attempt) => plaza.connect({ ...attempt, clientId: device }),

@@ -7,18 +7,23 @@ import { createListeners } from "../../nara/base/listeners.ts";
 import type { Guide, MeshHandler, MeshTransport } from "../../nara/base/mesh-transport.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
+import type { ServerApi } from "../../nara/base/server-api.ts";
 import { createServing } from "../../nara/mesh/serving.ts";
+import { isMailNotification } from "../../tunnel/api-channel.ts";
 import { directoryTarget, ownersTarget } from "../../tunnel/directory.ts";
 import type { VillageWish } from "../../tunnel/handshake.ts";
 import {
   answerChallenge,
   firstVillage,
+  noMeshReason,
   readWelcome,
   type TunnelIdentity,
   tunnelProtocol,
   type Welcome,
 } from "../../tunnel/handshake.ts";
 import { createStreams, type Streams } from "../../tunnel/streams.ts";
+import { serveWholeRequest, type WholeResponse } from "../../tunnel/whole-bodies.ts";
+import { createTunnelApi } from "./tunnel-api.ts";
 import {
   createDirectoryReader,
   createNaraRequestMemory,
@@ -52,6 +57,8 @@ export interface TunnelSettings {
   /** `ws://…/tunnel` or `wss://…/tunnel`. */
   readonly url: string;
   readonly identity: TunnelIdentity;
+  /** The seed of the key pair. Without it, the server API is unsupported. */
+  readonly seed?: Uint8Array;
   readonly clock: Clock;
   readonly random: Random;
   /** For a nara on the plaza of the same server. Then the relay chooses its village. */
@@ -74,7 +81,9 @@ export interface TunnelClient extends MeshTransport {
 }
 
 /** Opens the tunnel immediately and keeps it open. Never throws. */
-export function createTunnelClient(settings: TunnelSettings): TunnelClient {
+export function createTunnelClient(
+  settings: TunnelSettings,
+): TunnelClient & { readonly server: ServerApi } {
   const { clock, random } = settings;
   let streams: Streams | undefined;
   let address = "";
@@ -83,6 +92,7 @@ export function createTunnelClient(settings: TunnelSettings): TunnelClient {
   let trouble = "the connection to the relay is not open yet";
   const changes = createListeners<void>();
   const serving = createServing();
+  const api = createTunnelApi(clock, settings.seed);
   let lastEnd: TunnelEnd = "lost";
   let isStopped = false;
   let failures = 0;
@@ -95,16 +105,19 @@ export function createTunnelClient(settings: TunnelSettings): TunnelClient {
     stopRetry = undefined;
     closeTunnel = openTunnel(settings, serving.handler, {
       wish: settings.inVillage && { ...settings.inVillage, village },
+      onMail: api.handleMailNotification,
       onOpen: (opened, welcome) => {
         openedAtMs = clock.monotonicMs();
         streams = opened;
         ({ address, village, guides } = welcome);
         trouble = "";
+        api.onOpen(opened, welcome.sessionKey);
         changes.notify();
       },
       onClosed: (reason, code = 0) => {
         streams = undefined;
         [trouble, lastEnd] = [reason, endOfCode[code] ?? "lost"];
+        api.onClosed(reason === noMeshReason ? "unsupported" : "disconnected");
         changes.notify();
         if (isStopped) return;
         // Two browsers with the same soul close each other's tunnels. Longer pauses prevent that
@@ -121,6 +134,7 @@ export function createTunnelClient(settings: TunnelSettings): TunnelClient {
 
   const readDirectory = createDirectoryReader(() => streams);
   return {
+    server: api.server,
     send: createTunnelSend(() => streams),
     hints: async (name) => (await readDirectory(directoryTarget(name))) ?? [],
     findOwners: (names) => readDirectory(ownersTarget(names)),
@@ -139,6 +153,7 @@ export function createTunnelClient(settings: TunnelSettings): TunnelClient {
     },
     stop: () => {
       isStopped = true;
+      api.onClosed("stopped");
       stopRetry?.();
       stopRetry = undefined;
       closeTunnel("the nara has left");
@@ -149,6 +164,7 @@ export function createTunnelClient(settings: TunnelSettings): TunnelClient {
 interface TunnelAttempt {
   readonly wish: VillageWish | undefined;
   onOpen(streams: Streams, welcome: Welcome): void;
+  onMail(): Promise<WholeResponse>;
   /** Called once. @param code of the close frame, if the relay has sent one */
   onClosed(reason: string, code?: number): void;
 }
@@ -199,7 +215,10 @@ function openTunnel(
         unsentBytes: () => socket.bufferedAmount,
         close: () => socket.close(1000),
       },
-      serve: (head, exchange) => serveExchange(handler(), requestMemory, head, exchange),
+      serve: (head, exchange) =>
+        isMailNotification(head)
+          ? serveWholeRequest(exchange, 0, attempt.onMail)
+          : serveExchange(handler(), requestMemory, head, exchange),
       onClosed: (reason) => onEnded(reason),
     });
     attempt.onOpen(streams, welcome);

@@ -142,7 +142,7 @@ export const apiMethods = {
     result: v.object({ serverKey: v.string(), error: v.optional(v.picklist(["gone", "quota"])) }),
   },
 
-  /** Returns the proven owners of these names, in any village. Unknown names are left out. */
+  /** Returns the keys for which these names are reserved, in any village. Free names are left out. */
   "directory.owners": {
     params: names,
     result: v.array(v.object({ name: v.string(), publicKey: keySchema })),
@@ -178,7 +178,8 @@ export type ApiResult<Method extends ApiMethod> = v.InferOutput<
  * | unsupported | the server has no such method, or its operator has turned it off |
  * | invalid | the request or the response does not match its schema |
  */
-export type ApiError = "unavailable" | "quota" | "unsupported" | "invalid";
+export const apiErrors = ["unavailable", "quota", "unsupported", "invalid"] as const;
+export type ApiError = (typeof apiErrors)[number];
 
 /** The client port. */
 export interface ServerApi {

@@ -7,7 +7,10 @@ const kb = 1024;
 const mb = 1024 * kb;
 const secondMs = 1000;
 const minuteMs = 60 * secondMs;
-const dayMs = 24 * 60 * minuteMs;
+export const dayMs = 24 * 60 * minuteMs;
+const renewalMs = 30 * dayMs;
+/** At least a year after the last visit, although entries are renewed only monthly. */
+const userDataMs = 365 * dayMs + renewalMs;
 
 export const limits = {
   /** One IPv4 address, or one IPv6 /56. A class of 100 people fits. */
@@ -34,6 +37,30 @@ export const limits = {
     turnTasks: 16,
     /** Time for these requests. */
     turnMs: 5,
+  },
+  /** Net growth of each table that one source may cause in a day (UTC), at each server. */
+  daily: {
+    /** Names that are claimed or renewed. This also bounds the homes. */
+    names: { entries: 2000, bytes: mb },
+    /** Naras that get their first mailbox or synced copy. */
+    registrations: { entries: 300, bytes: mb },
+    /** Mailboxes. */
+    mailboxes: { entries: 300, bytes: 2 * mb },
+    /** Mail that is sent, minus today's mail that is acknowledged. */
+    mail: { entries: 5000, bytes: 32 * mb },
+    /** Segments of synced copies. */
+    segments: { entries: 1000, bytes: 48 * mb },
+    /** Wrapped souls. */
+    recovery: { entries: 600, bytes: mb },
+  },
+  /** The server API. */
+  api: {
+    /** Handlers that run at the same time for one source. Further requests wait, and count as its memory. */
+    concurrency: 32,
+    /** This much of a request or a response counts as one more request. */
+    perRequestBytes: 4 * kb,
+    /** A visit renews the data of a user at most this often. */
+    renewalMs,
   },
   /** What counts as more than one request. */
   cost: {
@@ -165,7 +192,15 @@ export const limits = {
     /** The key that each name belongs to, after its nara was last here. */
     names: { keptMs: 7 * dayMs, maxEntries: 50_000 },
     /** The village of each nara, after it was last here. */
-    homes: { keptMs: 90 * dayMs, maxEntries: 100_000 },
+    homes: { keptMs: 90 * dayMs, maxEntries: 250_000 },
+    /** The key and the village of each nara that has a mailbox or a synced copy. */
+    registrations: { keptMs: userDataMs, maxEntries: 150_000 },
+    /** Encrypted segments of user data, with up to 96 KB each. One user may have 256. */
+    segments: { keptMs: userDataMs, maxEntries: 500_000 },
+    /** Segments that replace larger ones while that table is full. */
+    reserveSegments: { keptMs: userDataMs, maxEntries: 50_000 },
+    /** Souls that are wrapped with recovery keys. */
+    recovery: { keptMs: userDataMs, maxEntries: 300_000 },
     /** The looks of naras that residents have met, for embeds and pictures. */
     metLooks: { keptMs: 90 * dayMs, maxEntries: 50_000 },
     /** The same for naras that a website has asked for. */
@@ -182,10 +217,10 @@ export const limits = {
     backup: { keptMs: 3650 * dayMs, maxEntries: 10_000 },
     /** The same for all other villages. */
     villageBackups: { keptMs: 90 * dayMs, maxEntries: 200_000 },
-    /** Who may write to a nara, after it was last here. Each has up to 16 KB. */
-    mailboxes: { keptMs: 365 * dayMs, maxEntries: 50_000 },
+    /** Who may write to a nara, after it was last here. Each has up to 210 KB. */
+    mailboxes: { keptMs: userDataMs, maxEntries: 150_000 },
     /** Sealed mail between friends, with up to 16 KB each. */
-    mail: { keptMs: 30 * dayMs, maxEntries: 50_000 },
+    mail: { keptMs: 30 * dayMs, maxEntries: 200_000 },
     /** Who was notified of which friend. There is no further notification while the entry lasts. */
     notified: { keptMs: 60 * minuteMs, maxEntries: 50_000 },
     /** The pair of keys with which the server signs notifications. */

@@ -3,12 +3,15 @@
  * all ports and plazas together (`limits.source`). Each method answers whether the source may go on. Its
  * caller then refuses with the reason, which is also logged and counted.
  */
+
 import type { Socket } from "node:net";
-import type { Cancel } from "../../nara/base/ports.ts";
+import pLimit from "p-limit";
+import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
 import { createTokenBucket } from "../base/token-bucket.ts";
+import { createDailyQuota, type DailyQuota } from "../store/daily-quota.ts";
 
-export type SourceLimits = typeof limits.source;
+export type SourceLimits = typeof limits.source & { readonly daily?: typeof limits.daily };
 
 export interface Source {
   /** The address or the /56, for the log. */
@@ -16,6 +19,7 @@ export interface Source {
   /** Lets naras tell sources apart without learning their addresses. */
   readonly code: string;
   readonly sockets: Set<Socket>;
+  readonly quota: DailyQuota;
   /** Whether it may keep the connections that it has now. */
   mayStay(): boolean;
   /** @param cost in requests (`limits.cost`) */
@@ -37,6 +41,8 @@ export interface Source {
   takePlace(kind: string, total: number): Cancel | undefined;
   /** Runs work in a later turn of the event loop. Each turn runs only a little for each source. */
   inTurn(work: () => void): void;
+  /** A semaphore for API handlers, so that one client IP cannot fill the queues of the store. */
+  runHandler<Result>(handler: () => Promise<Result>): Promise<Result>;
 }
 
 /** Sets the bytes that are kept now; 0 at the end. False if there is no room for more, so the caller must end. */
@@ -50,12 +56,14 @@ export const overLimit = {
   memory: "too much unfinished data for your address",
   reading: "too much data from your address",
   places: "too many naras from your address",
+  quota: "too much new data from your address today",
 } as const;
 
 export interface SourceParts extends Pick<Source, "network" | "code"> {
   readonly limits: SourceLimits;
   /** The bytes that are kept for all sources. */
   readonly memoryOfAll: { bytes: number };
+  readonly clock: Pick<Clock, "nowNs">;
   readonly nowMs: () => number;
   onOverLimit(limit: keyof typeof overLimit): void;
 }
@@ -68,6 +76,7 @@ export function createSource(parts: SourceParts): Source {
   const sockets = new Set<Socket>();
   const places = new Map<string, number>();
   const waiting: (() => void)[] = [];
+  let handlers: Source["runHandler"] | undefined;
   let memoryBytes = 0;
   let cutOffUntilMs = 0;
 
@@ -96,6 +105,11 @@ export function createSource(parts: SourceParts): Source {
     network: parts.network,
     code: parts.code,
     sockets,
+    quota: createDailyQuota(parts.clock, own.daily, () => parts.onOverLimit("quota")),
+    runHandler(handler) {
+      handlers ??= pLimit(limits.api.concurrency);
+      return handlers(handler);
+    },
     mayStay: () => within("connections", sockets.size <= own.connections),
     mayRequest: (cost = 1) => within("requests", requests.take(cost)),
     mayPublish: (bytes) => within("publishing", published.take(bytes)),

@@ -84,6 +84,7 @@ export function createSources(parts: SourcesParts): Sources {
       code: createHmac("sha256", secret).update(network).digest("base64url"),
       limits: ownLimits,
       memoryOfAll,
+      clock,
       nowMs: clock.monotonicMs,
       onOverLimit(limit) {
         metrics.refuse(overLimit[limit]);

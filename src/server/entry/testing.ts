@@ -11,6 +11,7 @@ export function createTestSource(own: Partial<SourceLimits> = {}, memoryOfAll = 
     code: "code",
     limits: { ...limits.source, ...own },
     memoryOfAll,
+    clock: { nowNs: () => 0n },
     nowMs: () => time.ms,
     onOverLimit: (limit) => exceeded.push(limit),
   });

@@ -78,6 +78,10 @@ export const defaultResidents = 7;
 const anyText = v.string();
 /** In the environment, a switch is off if its value says so. */
 export const switchedOff = v.pipe(v.string(), v.regex(/^(0|false|no|off)$/i));
+const explicitOnOrOff = v.pipe(
+  v.picklist(["on", "off"], "must be on or off"),
+  v.transform((text) => text === "on"),
+);
 const onOrOff = v.pipe(
   v.string(),
   v.transform((text) => !v.is(switchedOff, text)),
@@ -330,10 +334,13 @@ export const optionTable = {
     value: "on|off",
     preset: "on",
     help: "keep what the residents know in the data folder; off: they forget it when the server stops",
-    schema: v.pipe(
-      v.picklist(["on", "off"], "must be on or off"),
-      v.transform((text) => text === "on"),
-    ),
+    schema: explicitOnOrOff,
+  },
+  sync: {
+    value: "on|off",
+    preset: "on",
+    help: "store an encrypted copy of each user's data, for sync and recovery; off: also deletes all stored copies",
+    schema: explicitOnOrOff,
   },
   memories: {
     value: "FILE",

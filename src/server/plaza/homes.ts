@@ -5,6 +5,7 @@ import { accept } from "../../nara/base/outcome.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import type { VillageWish } from "../../tunnel/handshake.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
+import { readRegistration } from "../api/registrations.ts";
 import { limits } from "../base/limits.ts";
 import type { Source } from "../entry/source.ts";
 import type { Store } from "../store/store.ts";
@@ -33,8 +34,9 @@ export function createHomes({ store, villages, villageSize }: HomesParts): Homes
   const table = store.table({ name: "homes", ...limits.store.homes });
 
   const homeOf: Homes["homeOf"] = async (name) => {
-    const stored = villageSize === undefined ? undefined : await table.get(name);
-    return (stored && Number(fromUtf8(stored))) || undefined;
+    if (villageSize === undefined) return undefined;
+    const stored = await table.get(name);
+    return (stored && Number(fromUtf8(stored))) || (await readRegistration(store, name))?.village;
   };
   const keep: Homes["keep"] = (name, village) => table.put(name, utf8(String(village)));
 

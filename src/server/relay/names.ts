@@ -1,23 +1,32 @@
 /**
  * A name belongs to the first key that was proven for it, in all villages and at all servers
- * (docs/reference/tunnel.md §2). The owners are kept in the store.
+ * (docs/reference/tunnel.md §2). It is reserved for a week, and for a year once its nara is registered.
  */
+import { LRUCache } from "lru-cache";
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import type { Clock } from "../../nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { readRegistration } from "../api/registrations.ts";
 import { limits } from "../base/limits.ts";
 import type { NaraKey } from "../plaza/introductions.ts";
+import { type DailyQuota, dayOf, growthOf } from "../store/daily-quota.ts";
 import type { Store } from "../store/store.ts";
 
+/** Residents pass no `quota`. */
 export interface NameOwners extends Pick<NameOwnersParts, "metKeyOf"> {
-  /** `unknown`: the name may be new, but the store cannot be reached. */
-  claim(nara: NaraKey): Promise<"granted" | "another's" | "unknown">;
-  /** The nara is or was just here, so its name is kept for longer. */
-  renew(nara: NaraKey): void;
+  /** `full` and `failed`: the name is free, but it could not be stored, so it is not granted. */
+  claim(nara: NaraKey, quota?: DailyQuota): Promise<"granted" | "another's" | "full" | "failed">;
+  /** Extends the reservation, at most once a day. It counts as a new name, so one IP cannot hoard names. */
+  renew(nara: NaraKey, quota?: DailyQuota): void;
   /** Undefined if no tunnel and no resident has had this name lately. */
   provenKeyOf(name: string): Promise<string | undefined>;
+  /** The only key that can claim this name, or undefined if it is free. */
+  ownerOf(name: string): Promise<string | undefined>;
 }
 
 export interface NameOwnersParts {
   readonly store: Store;
+  readonly clock: Pick<Clock, "nowNs">;
   /** The key of a resident, or of a nara that has a tunnel now. It counts more than the store. */
   presentKeyOf(name: string): string | undefined;
   /** The key of a nara that the server has met without a tunnel, or long ago. It counts less than the store. */
@@ -25,27 +34,45 @@ export interface NameOwnersParts {
 }
 
 export function createNameOwners(parts: NameOwnersParts): NameOwners {
-  const table = parts.store.table({ name: "names", ...limits.store.names });
-  const provenKeyOf = async (name: string): Promise<string | undefined> => {
-    const stored = parts.presentKeyOf(name) === undefined ? await table.get(name) : undefined;
-    return parts.presentKeyOf(name) ?? (stored && fromUtf8(stored));
-  };
-  const renew = ({ name, publicKey }: NaraKey): void => void table.put(name, utf8(publicKey));
+  const { store, clock, presentKeyOf, metKeyOf } = parts;
+  const table = store.table({ name: "names", ...limits.store.names });
+  const writtenOnDay = new LRUCache<string, number>({ max: limits.server.remembered });
+  const today = (): number => dayOf(msOf(clock.nowNs()));
 
-  const claim: NameOwners["claim"] = async (nara) => {
+  const storedKeyOf = async (name: string): Promise<string | undefined> => {
+    const stored = await table.get(name);
+    return stored ? fromUtf8(stored) : (await readRegistration(store, name))?.key;
+  };
+  const provenKeyOf: NameOwners["provenKeyOf"] = async (name) => {
+    const stored = presentKeyOf(name) === undefined ? await storedKeyOf(name) : undefined;
+    return presentKeyOf(name) ?? stored;
+  };
+
+  const write = async (mode: "create" | "put", nara: NaraKey, quota?: DailyQuota) => {
+    const value = utf8(nara.publicKey);
+    const run = () => table[mode](nara.name, value);
+    const result = await (quota?.write("names", growthOf(undefined, value), run) ?? run());
+    if (result === "stored") writtenOnDay.set(nara.name, today());
+    return result;
+  };
+  const renew: NameOwners["renew"] = (nara, quota) => {
+    if (writtenOnDay.get(nara.name) !== today()) void write("put", nara, quota);
+  };
+
+  const claim: NameOwners["claim"] = async (nara, quota) => {
     const { name, publicKey } = nara;
     const owner = await provenKeyOf(name);
-    if ((owner ?? (await parts.metKeyOf(name)) ?? publicKey) !== publicKey) return "another's";
+    if ((owner ?? (await metKeyOf(name)) ?? publicKey) !== publicKey) return "another's";
     if (owner !== undefined) {
-      renew(nara);
+      renew(nara, quota);
       return "granted";
     }
-    const created = await table.create(name, utf8(publicKey));
+    const created = await write("create", nara, quota);
     if (created === "exists")
       return (await provenKeyOf(name)) === publicKey ? "granted" : "another's";
-    // If the store has no room for the name, it is only safe while its nara is here.
-    return created === "failed" && parts.store.trouble() !== "" ? "unknown" : "granted";
+    return created === "stored" ? "granted" : created;
   };
 
-  return { claim, renew, provenKeyOf, metKeyOf: parts.metKeyOf };
+  const ownerOf = async (name: string) => (await provenKeyOf(name)) ?? metKeyOf(name);
+  return { claim, renew, provenKeyOf, metKeyOf, ownerOf };
 }

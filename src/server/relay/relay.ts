@@ -8,6 +8,7 @@ import { refuse } from "../../nara/base/outcome.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { meshPort } from "../../nara/mesh/wire/address.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
+import type { Api } from "../api/api.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { waitUntil } from "../base/wait-until.ts";
@@ -43,6 +44,7 @@ import { portSlots, prefixSlots } from "./slots.ts";
 import { visit } from "./visit.ts";
 
 export interface RelayParts extends ServerContext {
+  readonly api: Api;
   readonly sources: Sources;
   readonly rules: RequestRules;
   readonly blocklist: Blocklist;
@@ -69,7 +71,7 @@ export interface RelaySettings {
 export interface Relay {
   /** Takes a new WebSocket at `/tunnel`. @param host the `host:port` that the nara has called */
   admit(connection: Connection, host: string): void;
-  readonly names: Pick<NameOwners, "claim">;
+  readonly names: Pick<NameOwners, "claim" | "ownerOf">;
   /** The resident gets its address soon (`onChange`), and has it until it leaves. */
   connectResident(resident: NaraInVillage): MeshTransport & { leave(): void };
   /** Whether this nara has a tunnel to this server now, or has opened one to another server of the cluster. */
@@ -127,10 +129,9 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
       if (blocklist.hasNara(name, publicKey)) dismiss(closeCode.policy, blockedText);
   });
   // A nara may stay for longer than its name is kept.
-  const renewal = setInterval(
-    () => present.byName.forEach(names.renew),
-    limits.store.names.keptMs / 7,
-  );
+  const renewal = setInterval(() => {
+    for (const nara of present.byName.values()) names.renew(nara, nara.source.quota);
+  }, limits.store.names.keptMs / 7);
 
   return {
     admit(connection, host) {

@@ -5,9 +5,11 @@ import { accept, refuse } from "../../nara/base/outcome.ts";
 import { waitAtMost } from "../../nara/base/wait-at-most.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { queryValue } from "../../nara/mesh/wire/target.ts";
+import { readApiSequence } from "../../tunnel/api-channel.ts";
 import { directoryPath, directoryText, relayAuthority } from "../../tunnel/directory.ts";
 import { addressKeptMs, firstVillage } from "../../tunnel/handshake.ts";
 import { keptChauPath } from "../../tunnel/kept-chau.ts";
+import type { Api } from "../api/api.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { type Blocklist, blockedText } from "../entry/blocklist.ts";
@@ -15,6 +17,7 @@ import { type Connection, closeCode } from "../entry/connection.ts";
 import type { Homes } from "../plaza/homes.ts";
 import { maxIntroductionBytes } from "../plaza/introductions.ts";
 import type { KeptChaus } from "../plaza/kept-chaus.ts";
+import { openApiSession, sendMailNotification } from "./api-transport.ts";
 import { answerOf, type Call } from "./calls.ts";
 import type { Directory } from "./directory.ts";
 import { jsonAnswer } from "./egress.ts";
@@ -25,6 +28,7 @@ import type { Routes } from "./routes.ts";
 import { openTunnel, proveKey } from "./tunnels.ts";
 
 export interface TunnelVisitParts extends ServerContext {
+  readonly api: Api;
   readonly blocklist: Blocklist;
   readonly names: NameOwners;
   readonly homes: Homes;
@@ -37,6 +41,11 @@ export interface TunnelVisitParts extends ServerContext {
 /** The residents of a village that opens should hear the hey_there of its first nara, to welcome it. */
 const maxWaitForResidentsMs = 3000;
 
+const unstoredNameReason = {
+  full: "the server takes no more new naras from your address today",
+  failed: "the server cannot store your name right now",
+};
+
 /** @param host the `host:port` that the nara has called */
 export async function visit(
   parts: TunnelVisitParts,
@@ -48,10 +57,9 @@ export async function visit(
   const { name, publicKey } = nara;
   if (parts.blocklist.hasNara(name, publicKey))
     return connection.close(closeCode.policy, blockedText);
-  const claim = await parts.names.claim(nara);
+  const claim = await parts.names.claim(nara, connection.source.quota);
   if (claim === "another's") return connection.close(...nameOfAnotherKey(name));
-  if (claim === "unknown")
-    return connection.close(closeCode.tryLater, "the owner of this name cannot be looked up");
+  if (claim !== "granted") return connection.close(closeCode.tryLater, unstoredNameReason[claim]);
   const seat = await parts.homes.seat(name, nara.wish, connection.source);
   if (!seat.ok) return connection.close(closeCode.tryLater, seat.refusal);
   const { village, plaza, whenReady, leave } = seat.value;
@@ -74,11 +82,14 @@ async function stay(
   const { source } = connection;
   const routeToOthers = parts.routes.fromNara(nara, source);
   const directory = parts.directoryFor(nara);
+  const { sessionKey, serve } = openApiSession(parts.api, nara, source);
   let keptChau = "";
 
-  /** The relay itself keeps a chau, and lists naras (§5). */
+  /** The relay itself serves the API, keeps a chau, and lists naras (§5). */
   const route: Call = async (head, body, left) => {
     if (head.authority !== relayAuthority) return routeToOthers(head, body, left);
+    const sequence = readApiSequence(head);
+    if (sequence !== undefined) return serve(sequence, body);
     const [path, query = ""] = head.target.split("?");
     if (head.method === "POST" && path === keptChauPath) {
       if (body.length > maxIntroductionBytes) return refuse("too large");
@@ -105,8 +116,9 @@ async function stay(
       connection.close(code, reason);
     },
     welcome(address, leave) {
-      const call = openTunnel(parts, connection, { address, village, guides }, route);
+      const call = openTunnel(parts, connection, { address, village, guides, sessionKey }, route);
       if (call === undefined) return undefined;
+      const newMail = parts.api.onMail(nara.publicKey, () => sendMailNotification(call));
       log({
         level: "info",
         service: "mesh",
@@ -114,7 +126,8 @@ async function stay(
       });
       connection.onClose((reason) => {
         leave();
-        parts.names.renew(nara);
+        newMail.cancel();
+        parts.names.renew(nara, source.quota);
         log({ level: "info", service: "mesh", text: `${name}'s tunnel ended. ${reason}` });
         // Its last request may wait for its turn, and may withdraw the chau.
         source.inTurn(() => void chaus.publishAfter(addressKeptMs, keptChau, nara));

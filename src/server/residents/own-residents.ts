@@ -64,7 +64,7 @@ export interface OwnResidentsParts extends ServerContext {
   readonly embeddedNaras: Pick<EmbeddedNaras, "answerFor">;
   /** Undefined: the server has no mesh. */
   relay(): Relay | undefined;
-  create(village: number, identity: Identity, ports: Ports, memory: MemoryProfile): Resident;
+  create(identity: Identity, ports: Ports, memory: MemoryProfile): Resident;
 }
 
 /** By then, the residents have joined and said hey_there. */
@@ -193,7 +193,7 @@ function runVillage(parts: OwnResidentsParts, run: VillageRun): Residents {
     identities: run.identities,
     // A joined plaza is older than the residents, so they must learn from the naras there.
     guides: hasOwnPlaza ? keys.slice(0, maxGuides) : [],
-    create: (identity, ports) => parts.create(village, identity, ports, run.memory),
+    create: (identity, ports) => parts.create(identity, ports, run.memory),
     prepare: async (resident) => backup?.restore(resident),
     meshOf(identity) {
       const mesh = relay?.connectResident({ ...run.keyOf(identity), village });

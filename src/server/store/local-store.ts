@@ -21,6 +21,8 @@ export interface TableMedium {
 
 const sweepEveryMs = 10_000;
 
+const groupOf = (key: string): string | undefined => /^[^ /]*[ /]/.exec(key)?.[0];
+
 export function createLocalStore(clock: Clock, mediumOf: (name: string) => TableMedium): Store {
   const tables = new Map<string, ReturnType<typeof openTable>>();
   let isClosed = false;
@@ -46,6 +48,8 @@ function openTable(
 ): Table & Pick<Store, "close"> {
   /** The time of the last write of each key, oldest first. */
   const times = new Map<string, number>();
+  /** An index for `list`: the keys by their first word. */
+  const groups = new Map<string, Set<string>>();
   let waitingBytes = 0;
   let isClosed = false;
   let cancelSweep: Cancel = () => {};
@@ -54,22 +58,37 @@ function openTable(
   const has = (key: string, atMs = nowMs()): boolean =>
     atMs < (times.get(key) ?? Number.NEGATIVE_INFINITY) + keptMs;
 
+  function remember(key: string, writtenMs: number): void {
+    times.delete(key);
+    times.set(key, writtenMs);
+    const group = groupOf(key);
+    if (group !== undefined) groups.set(group, (groups.get(group) ?? new Set<string>()).add(key));
+  }
+
+  function forget(key: string): void {
+    times.delete(key);
+    const group = groupOf(key);
+    if (group === undefined) return;
+    groups.get(group)?.delete(key);
+    if (groups.get(group)?.size === 0) groups.delete(group);
+  }
+
   const loaded = medium.load().then((entries) => {
     const startMs = nowMs();
     entries.sort((a, b) => a[1] - b[1]);
-    for (const [key, writtenMs] of entries) times.set(key, Math.min(writtenMs, startMs));
+    for (const [key, writtenMs] of entries) remember(key, Math.min(writtenMs, startMs));
     sweep();
   });
   const { inOrder, settled, isIdle } = createKeyQueues(loaded);
 
   function expire(key: string): void {
-    times.delete(key);
+    forget(key);
     void inOrder(key, async () => times.has(key) || medium.remove(key));
   }
 
   function sweep(): void {
     const atMs = nowMs();
-    for (const key of times.keys()) if (!has(key, atMs)) expire(key);
+    for (const [key, writtenMs] of times) if (writtenMs + keptMs <= atMs) expire(key);
     if (!isClosed) cancelSweep = clock.after(sweepEveryMs, sweep);
   }
 
@@ -86,10 +105,9 @@ function openTable(
     if (oldMs === undefined && !makeRoom()) return "full";
     // Take the room before the write, because other keys are written at the same time.
     const writtenMs = nowMs();
-    times.delete(key);
-    times.set(key, writtenMs);
+    remember(key, writtenMs);
     if (await medium.write(key, value, writtenMs)) return "stored";
-    if (oldMs === undefined) times.delete(key);
+    if (oldMs === undefined) forget(key);
     else times.set(key, oldMs);
     return "failed";
   }
@@ -121,14 +139,16 @@ function openTable(
       if (isClosed) return false;
       return inOrder(key, async () => {
         const isRemoved = has(key) && (await medium.remove(key));
-        if (isRemoved) times.delete(key);
+        if (isRemoved) forget(key);
         return isRemoved;
       });
     },
     async list(prefix) {
-      await settled();
+      await settled(prefix);
       const atMs = nowMs();
-      return [...times.keys()].filter((key) => key.startsWith(prefix) && has(key, atMs));
+      const group = groupOf(prefix);
+      const candidates = group === undefined ? times.keys() : (groups.get(group) ?? []);
+      return [...candidates].filter((key) => key.startsWith(prefix) && has(key, atMs));
     },
     async close() {
       isClosed = true;

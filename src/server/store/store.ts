@@ -34,7 +34,7 @@ export interface Table {
   replace(key: string, expected: Uint8Array, value: Uint8Array): Promise<WriteResult>;
   /** @returns whether this call removed the entry */
   delete(key: string): Promise<boolean>;
-  /** The keys that begin with `prefix`, in any order. */
+  /** The keys that begin with `prefix`, in any order. Without a space or a slash in `prefix`, it scans the table. */
   list(prefix: string): Promise<readonly string[]>;
 }
 

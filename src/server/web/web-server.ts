@@ -10,7 +10,7 @@ import { maxParcelBytes } from "../../nara/base/limits.ts";
 import { copyText } from "../../nara/codec/json-reader.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
 import { maxFrameBytes } from "../../tunnel/frames.ts";
-import { firstVillage, tunnelProtocol } from "../../tunnel/handshake.ts";
+import { firstVillage, noMeshReason, tunnelProtocol } from "../../tunnel/handshake.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import {
@@ -134,8 +134,7 @@ function createUpgrade({ rules, admitTunnel, admitToPlaza }: WebServerParts) {
     const refusal = rules.refusalOf(request.headers);
     if (refusal !== undefined) return closeRefused(connection, refusal);
     if (village !== undefined) return admitToPlaza(village, connection);
-    if (admitTunnel === undefined)
-      return connection.close(closeCode.noAddress, "this server has no mesh");
+    if (admitTunnel === undefined) return connection.close(closeCode.noAddress, noMeshReason);
     const called = rules.calledHost(request.headers);
     if (called.ok) admitTunnel(connection, called.value);
     else closeRefused(connection, called.refusal);

@@ -30,7 +30,8 @@ const clock = createSystemClock();
 const digestOf = (text: string): Buffer => createHash("sha256").update(text).digest();
 
 /** A nara has the key of its own name, unless a test names another owner. */
-export const keyPairOf = (owner: string) => crypto.keyPair(new Uint8Array(digestOf(owner)));
+export const seedOf = (owner: string) => new Uint8Array(digestOf(owner));
+export const keyPairOf = (owner: string) => crypto.keyPair(seedOf(owner));
 export const keyOf = (owner: string): string => encodeBase64(keyPairOf(owner).publicKey);
 const identityOf = (name: string, owner: string) => ({
   name,
@@ -132,6 +133,7 @@ export async function startRelay(
     const welcome = JSON.parse(outcome) as {
       address: string;
       village: number;
+      session: string;
       guides: { name: string; key: string }[];
     };
     return { socket, closed, frames, say, ...welcome };
@@ -144,6 +146,7 @@ export async function startRelay(
       url: tunnelUrl,
       inVillage: settings.wish,
       identity: identityOf(name, keyOwner),
+      seed: seedOf(keyOwner),
       clock,
       random: createSystemRandom(),
       openSocket: (url, protocol) =>
@@ -176,7 +179,7 @@ export async function startRelay(
       if (!answer.ok) return `${answer.refusal.type}: ${answer.refusal.why}`;
       return `${answer.value.status} ${Buffer.from(answer.value.body)}`;
     };
-    return { client, address: client.address(), send, ask };
+    return { client, server: client.server, address: client.address(), send, ask };
   };
 
   /** The sum of all lines of `nara_relay_NAME`, whatever their labels are. */

@@ -1,0 +1,127 @@
+/** The client side of the server API on a tunnel (docs/reference/server-api.md). */
+import { ed25519, x25519 } from "@noble/curves/ed25519.js";
+import * as v from "valibot";
+import { createListeners } from "../../nara/base/listeners.ts";
+import { refuse } from "../../nara/base/outcome.ts";
+import type { Clock } from "../../nara/base/ports.ts";
+import { parseJsonAs } from "../../nara/base/schemas.ts";
+import {
+  type ApiResult,
+  apiErrors,
+  apiMethods,
+  type ServerApi,
+} from "../../nara/base/server-api.ts";
+import {
+  type ApiCipher,
+  apiRequestHead,
+  createApiCipher,
+  focusStatus,
+  maxApiBodyBytes,
+} from "../../tunnel/api-channel.ts";
+import { type Streams, streamLimits } from "../../tunnel/streams.ts";
+import { sendWholeRequest, type WholeResponse } from "../../tunnel/whole-bodies.ts";
+
+const connectTimeoutMs = 8000;
+/** The longest time that a tunnel allows: a full segment needs 13 kbit/s. Its heartbeat detects a dead link sooner. */
+const bounds = { timeoutMs: streamLimits.exchangeTimeoutMs, maxBytes: maxApiBodyBytes };
+
+type Closed = "disconnected" | "unsupported" | "stopped";
+type Link =
+  | { readonly state: Closed }
+  | {
+      readonly state: "connected";
+      readonly streams: Streams;
+      readonly cipher: ApiCipher;
+      sequence: number;
+    };
+
+export interface TunnelApi {
+  readonly server: ServerApi;
+  /** @param sessionKey from the welcome */
+  onOpen(streams: Streams, sessionKey: Uint8Array | undefined): void;
+  onClosed(state: Closed): void;
+  handleMailNotification(): Promise<WholeResponse>;
+}
+
+export function createTunnelApi(clock: Clock, seed: Uint8Array | undefined): TunnelApi {
+  const linkChanges = createListeners<void>();
+  const stateChanges = createListeners<void>();
+  const newMail = createListeners<void>();
+  let link: Link = { state: "disconnected" };
+  let isFocused = false;
+
+  const state: ServerApi["state"] = () => (link.state === "stopped" ? "disconnected" : link.state);
+  const setLink = (next: Link): void => {
+    if (link.state === next.state || link.state === "stopped") return;
+    const before = state();
+    link = next;
+    linkChanges.notify();
+    if (state() !== before) stateChanges.notify();
+  };
+
+  const waitForLink = () =>
+    new Promise<void>((resolve) => {
+      const finish = (): void => {
+        for (const cancel of waits) cancel();
+        resolve();
+      };
+      const waits = [clock.after(connectTimeoutMs, finish), linkChanges.add(finish)];
+    });
+
+  const request: ServerApi["request"] = async (method, params) => {
+    if (link.state === "disconnected") await waitForLink();
+    if (link.state === "unsupported") return refuse("unsupported");
+    if (link.state !== "connected") return refuse("unavailable");
+    link.sequence += 1;
+    const { streams, cipher, sequence } = link;
+    const body = cipher.encrypt("request", sequence, { method, params });
+    if (body.length > maxApiBodyBytes) return refuse("invalid");
+    const response = await sendWholeRequest(streams, apiRequestHead(sequence), body, bounds);
+    if (!response.ok) return refuse("unavailable");
+    const result: v.GenericSchema<unknown, ApiResult<typeof method>> = apiMethods[method].result;
+    const schema = v.variant("ok", [
+      v.object({ ok: v.literal(true), value: result }),
+      v.object({ ok: v.literal(false), refusal: v.picklist(apiErrors) }),
+    ]);
+    const json = cipher.decrypt("response", sequence, response.value.body);
+    return parseJsonAs(schema, json) ?? refuse("invalid");
+  };
+
+  return {
+    server: {
+      state,
+      request,
+      onStateChange: stateChanges.add,
+      onMail: newMail.add,
+      setFocused(focused) {
+        isFocused = focused;
+      },
+    },
+    onOpen(streams, sessionKey) {
+      const cipher = seed && sessionKey && deriveClientCipher(seed, sessionKey);
+      setLink(
+        cipher ? { state: "connected", streams, cipher, sequence: 0 } : { state: "unsupported" },
+      );
+    },
+    onClosed: (closed) => setLink({ state: closed }),
+    async handleMailNotification() {
+      newMail.notify();
+      const status = isFocused ? focusStatus.focused : focusStatus.away;
+      return { head: { status, fields: [] }, body: new Uint8Array() };
+    },
+  };
+}
+
+/** Returns undefined if the server's key is invalid. */
+export function deriveClientCipher(
+  seed: Uint8Array,
+  sessionKey: Uint8Array,
+): ApiCipher | undefined {
+  try {
+    return createApiCipher(
+      x25519.getSharedSecret(ed25519.utils.toMontgomerySecret(seed), sessionKey),
+    );
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,78 @@
+/** Validates requests to the server API and dispatches them (docs/reference/server-api.md). It knows no sockets. */
+import * as v from "valibot";
+import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import type { Clock } from "../../nara/base/ports.ts";
+import { type ApiError, type ApiMethod, apiMethods } from "../../nara/base/server-api.ts";
+import type { Bus } from "../cluster/bus.ts";
+import type { Store } from "../store/store.ts";
+import { createDirectoryHandlers, type DirectoryDeps } from "./directory.ts";
+import type { Caller, Handlers } from "./handler.ts";
+import { createMailHandlers, type MailDeps } from "./mail.ts";
+import { createMailNotifications, type MailNotifications } from "./mail-notifications.ts";
+import { createRecoveryHandlers, recoveryTable } from "./recovery.ts";
+import { createRegistrar, type RegistrarDeps } from "./registrations.ts";
+import { createSyncHandlers, renewSegments, segmentTables } from "./sync.ts";
+
+export interface ApiDeps
+  extends DirectoryDeps,
+    Pick<MailDeps, "notify">,
+    Pick<RegistrarDeps, "villageOf"> {
+  readonly store: Store;
+  readonly bus: Bus;
+  readonly clock: Clock;
+  /** If false, stored copies and wrapped souls are deleted. */
+  readonly isSyncEnabled: boolean;
+  /** Returns and resets the number of pats for this public key. */
+  takePats(key: string): Promise<number>;
+  /** Methods that are implemented elsewhere. */
+  readonly extraHandlers?: Partial<Handlers> | undefined;
+}
+
+export interface Api {
+  handle(caller: Caller, method: string, params: unknown): Promise<Outcome<unknown, ApiError>>;
+  readonly onMail: MailNotifications["subscribe"];
+  stop(): void;
+}
+
+export function createApi(deps: ApiDeps): Api {
+  const { store, isSyncEnabled } = deps;
+  const notifications = createMailNotifications(deps);
+  const register = createRegistrar({ ...deps, renewData: (key) => renewSegments(store, key) });
+  const handlers: Partial<Handlers> = {
+    ...createMailHandlers({ ...deps, notifications, register }),
+    ...createDirectoryHandlers(deps),
+    ...(isSyncEnabled && createSyncHandlers({ store, register })),
+    ...(isSyncEnabled && createRecoveryHandlers(deps)),
+    "pats.take": async (_params, { key }) => accept(await deps.takePats(key)),
+    ...deps.extraHandlers,
+  };
+  if (!isSyncEnabled) void deleteSyncedData(store);
+
+  const dispatch = async <Method extends ApiMethod>(
+    caller: Caller,
+    method: Method,
+    params: unknown,
+  ): ReturnType<Api["handle"]> => {
+    const handler = handlers[method];
+    if (handler === undefined) return refuse("unsupported");
+    const parsed = v.safeParse(apiMethods[method].params, params, { abortEarly: true });
+    if (!parsed.success) return refuse("invalid");
+    // During an outage, requests would only pile up, and entries could appear to be absent.
+    if (store.trouble() !== "") return refuse("unavailable");
+    return handler(parsed.output as never, caller);
+  };
+
+  return {
+    handle: async (caller, method, params) =>
+      isMethod(method) ? dispatch(caller, method, params) : refuse("unsupported"),
+    onMail: notifications.subscribe,
+    stop: notifications.stop,
+  };
+}
+
+const isMethod = (name: string): name is ApiMethod => Object.hasOwn(apiMethods, name);
+
+async function deleteSyncedData(store: Store): Promise<void> {
+  for (const table of [recoveryTable(store), ...segmentTables(store)])
+    for (const key of await table.list("")) await table.delete(key);
+}

@@ -1,0 +1,183 @@
+/**
+ * Stores sealed mail until its recipient acknowledges it (docs/explanation/friends.md).
+ *
+ * - A mailbox belongs to a public key. Only the senders that it lists, and the holders of its tickets, can write to it.
+ * - The key of a mail is `RECIPIENT SENDER ID`. The last two are its slot.
+ * - The stored formats are those of version 0.2, whose entries therefore need no migration.
+ */
+import * as v from "valibot";
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import { accept, refuse } from "../../nara/base/outcome.ts";
+import type { Clock } from "../../nara/base/ports.ts";
+import type { ApiParams, ApiResult, Notice, SendResult } from "../../nara/base/server-api.ts";
+import { apiLimits } from "../../nara/base/server-api.ts";
+import { limits } from "../base/limits.ts";
+import { dayOf, growthOf } from "../store/daily-quota.ts";
+import { createKeyQueues } from "../store/key-queues.ts";
+import type { Store, WriteResult } from "../store/store.ts";
+import { decodeJson, encodeJson } from "../store/stored-json.ts";
+import type { Caller, Correspondent, Handlers } from "./handler.ts";
+import { currentMonth, responseTo } from "./handler.ts";
+import type { MailNotifications } from "./mail-notifications.ts";
+import type { Register } from "./registrations.ts";
+
+export interface UnseenMail {
+  readonly to: Correspondent;
+  /** Ticket holders have no key here. They could be Sybil identities, so they all count as one sender. */
+  readonly from: { readonly name: string; readonly key?: string };
+  readonly notice: Notice;
+  /** The push subscription that version 0.2 stored in the mailbox, until its owner updates that. It is unvalidated. */
+  readonly legacyPush?: string | undefined;
+}
+
+export interface MailDeps {
+  readonly store: Store;
+  readonly clock: Pick<Clock, "nowNs">;
+  readonly notifications: Pick<MailNotifications, "send">;
+  readonly register: Register;
+  /** Called for new, unmuted mail while its recipient is away. It must not reject. */
+  readonly notify?: ((mail: UnseenMail) => Promise<unknown>) | undefined;
+}
+
+const keys = v.nullish(v.array(v.string()), []);
+const ticketSchema = v.object({ ticket: v.string(), expires_ms: v.number(), refused: keys });
+const mailboxSchema = v.object({
+  name: v.string(),
+  mailbox: v.object({
+    senders: keys,
+    muted: keys,
+    tickets: v.nullish(v.array(ticketSchema), []),
+    push: v.optional(v.string()),
+  }),
+});
+type StoredMailbox = v.InferOutput<typeof mailboxSchema>;
+const mailSchema = v.object({ slot: v.string(), sealed: v.string(), left_ms: v.number() });
+type OutgoingMail = ApiParams<"mail.send">["mails"][number];
+
+export function createMailHandlers(
+  deps: MailDeps,
+): Handlers<"mailbox.update" | "mail.send" | "mail.fetch" | "mail.acknowledge"> {
+  const { store, clock, notifications } = deps;
+  const mailboxes = store.table({ name: "mailboxes", ...limits.store.mailboxes });
+  const mails = store.table({ name: "mail", ...limits.store.mail });
+  /** A mutex for each mailbox, because its content is counted before it is changed. */
+  const { inOrder } = createKeyQueues();
+
+  const storeMail = async (
+    { key: sender, quota }: Caller,
+    { to, id, ticket, sealed }: OutgoingMail,
+    { mailbox }: StoredMailbox,
+  ): Promise<WriteResult | "rejected"> => {
+    const nowMs = msOf(clock.nowNs());
+    const listed = new Set(mailbox.senders);
+    const hasTicket = mailbox.tickets.some(
+      (held) => held.ticket === ticket && held.expires_ms > nowMs && !held.refused.includes(sender),
+    );
+    const slot = `${sender} ${id}`;
+    const waiting = await mails.list(`${to} `);
+    const waitingFrom = waiting.map((key) => key.split(" ")[1] ?? "");
+    // A sender who used the invitation before it expired may send more mail while the first one is still unread.
+    if (!listed.has(sender) && !hasTicket && !waitingFrom.includes(sender)) return "rejected";
+    if (waiting.includes(`${to} ${slot}`)) return "exists";
+    const isFull =
+      waiting.length >= limits.post.mailbox ||
+      waitingFrom.filter((key) => key === sender).length >= limits.post.sender ||
+      (!listed.has(sender) &&
+        waitingFrom.filter((key) => !listed.has(key)).length >= limits.post.invited);
+    if (isFull) return "full";
+    const value = encodeJson({ slot, sealed, left_ms: nowMs });
+    return quota.write("mail", growthOf(undefined, value), () =>
+      mails.create(`${to} ${slot}`, value),
+    );
+  };
+
+  const announce = async (to: string, unseen: UnseenMail | undefined): Promise<void> => {
+    const isFocused = await notifications.send(to);
+    if (!isFocused && unseen !== undefined) await deps.notify?.(unseen);
+  };
+
+  /** Resolves with whether the mail is gone. */
+  const deleteMail = async ({ quota }: Caller, key: string): Promise<boolean> => {
+    const stored = await mails.get(key);
+    if (!(await mails.delete(key))) return stored === undefined;
+    // The recipient's IP gets the refund. Each letter is answered by a receipt, so both sides stay balanced.
+    const mail = decodeJson(mailSchema, stored);
+    if (stored && mail && dayOf(mail.left_ms) === dayOf(msOf(clock.nowNs())))
+      quota.refund("mail", growthOf(undefined, stored));
+    return true;
+  };
+
+  return {
+    async "mailbox.update"({ senders, muted, tickets: current }, caller) {
+      const { key, name, quota } = caller;
+      const tickets = current.map(({ ticket, expiresAtMs, revoked }) => ({
+        ticket,
+        expires_ms: expiresAtMs,
+        refused: revoked,
+      }));
+      const month = currentMonth(clock);
+      const value = encodeJson({ name, month, mailbox: { senders, tickets, muted } });
+      const result = await inOrder(key, async () => {
+        const stored = await mailboxes.get(key);
+        if (stored !== undefined && Buffer.compare(stored, value) === 0) return "stored";
+        return quota.write("mailboxes", growthOf(stored, value), () => mailboxes.put(key, value));
+      });
+      if (result === "stored") deps.register(caller);
+      return responseTo(result);
+    },
+
+    async "mail.send"(params, caller) {
+      const results: SendResult[] = [];
+      const recipients = new Map<string, UnseenMail | undefined>();
+      for (const mail of params.mails) {
+        const stored = await mailboxes.get(mail.to);
+        if (!caller.mayRequest(1 + (stored?.length ?? 0) / limits.api.perRequestBytes)) break;
+        const mailbox = decodeJson(mailboxSchema, stored);
+        const result = mailbox && (await inOrder(mail.to, () => storeMail(caller, mail, mailbox)));
+        if (result === "failed") break;
+        const isSent = result === "stored" || result === "exists";
+        results.push(isSent ? "sent" : (result ?? "no-mailbox"));
+        // A duplicate is announced too, because the server that stored it may have failed before it did so.
+        const unseen =
+          mailbox && result === "stored" ? toUnseenMail(caller, mail, mailbox) : undefined;
+        if (isSent) recipients.set(mail.to, recipients.get(mail.to) ?? unseen);
+      }
+      for (const [to, unseen] of recipients) caller.waitUntil(announce(to, unseen));
+      return results.length === params.mails.length ? accept(results) : refuse("unavailable");
+    },
+
+    async "mail.fetch"({ skip }, { key: owner }) {
+      const skipped = new Set(skip.map((slot) => `${owner} ${slot}`));
+      const page: ApiResult<"mail.fetch"> = [];
+      for (const key of await mails.list(`${owner} `)) {
+        const mail = skipped.has(key) ? undefined : decodeJson(mailSchema, await mails.get(key));
+        if (mail) page.push({ slot: mail.slot, sealed: mail.sealed, receivedAtMs: mail.left_ms });
+        if (page.length === apiLimits.mailsPerRequest) break;
+      }
+      return accept(page);
+    },
+
+    async "mail.acknowledge"({ slots }, caller) {
+      if (!caller.mayRequest(slots.length)) return refuse("unavailable");
+      for (const slot of slots)
+        if (!(await deleteMail(caller, `${caller.key} ${slot}`))) return refuse("unavailable");
+      return accept({});
+    },
+  };
+}
+
+/** Returns undefined if the mail must not cause a push notification. */
+function toUnseenMail(
+  { name, key }: Correspondent,
+  { to, notice }: OutgoingMail,
+  { name: recipient, mailbox }: StoredMailbox,
+): UnseenMail | undefined {
+  if (notice === undefined || mailbox.muted.includes(key)) return undefined;
+  const isFriend = mailbox.senders.includes(key);
+  return {
+    to: { key: to, name: recipient },
+    from: isFriend ? { name, key } : { name },
+    notice: isFriend ? notice : "accepted",
+    legacyPush: mailbox.push || undefined,
+  };
+}

@@ -1,0 +1,72 @@
+/**
+ * A nara that has a mailbox or a synced copy is registered: its name and village are reserved for a year
+ * after its last visit. Those of other naras expire much earlier (relay/names.ts, plaza/homes.ts).
+ */
+import * as v from "valibot";
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import type { Clock } from "../../nara/base/ports.ts";
+import { limits } from "../base/limits.ts";
+import { growthOf } from "../store/daily-quota.ts";
+import type { Store } from "../store/store.ts";
+import { decodeJson, encodeJson } from "../store/stored-json.ts";
+import type { Caller } from "./handler.ts";
+
+export interface RegistrarDeps {
+  readonly store: Store;
+  readonly clock: Pick<Clock, "nowNs">;
+  villageOf(name: string): Promise<number | undefined>;
+  /** Extends the lifetime of the data of this public key, and resolves with whether that succeeded. */
+  renewData(key: string): Promise<boolean>;
+}
+
+/** Creates or renews the caller's registration in the background. After a failure, the next call tries again. */
+export type Register = (caller: Caller) => void;
+
+const registrationSchema = v.object({
+  key: v.string(),
+  village: v.optional(v.number()),
+  renewedAtMs: v.number(),
+});
+
+const tableIn = (store: Store) =>
+  store.table({ name: "registrations", ...limits.store.registrations });
+
+export const readRegistration = async (store: Store, name: string) =>
+  decodeJson(registrationSchema, await tableIn(store).get(name));
+
+export function createRegistrar({ store, clock, villageOf, renewData }: RegistrarDeps): Register {
+  const table = tableIn(store);
+  const running = new Set<string>();
+  /** When the registration of each connection is due again, so that most requests read nothing. */
+  const dueAtMs = new WeakMap<Caller, number>();
+
+  /** Resolves with the time of the last renewal, or undefined if it failed. */
+  const renew = async ({ name, key, quota }: Caller): Promise<number | undefined> => {
+    const nowMs = msOf(clock.nowNs());
+    const stored = await table.get(name);
+    const previous = decodeJson(registrationSchema, stored);
+    if (previous !== undefined) {
+      if (nowMs < previous.renewedAtMs + limits.api.renewalMs) return previous.renewedAtMs;
+      if (!(await renewData(key))) return undefined;
+    }
+    const village = (await villageOf(name)) ?? previous?.village;
+    const value = encodeJson({ key, village, renewedAtMs: nowMs });
+    const growth = growthOf(stored, value);
+    const result = await quota.write("registrations", growth, () => table.put(name, value));
+    if (result !== "stored") return undefined;
+    // Data can be older than the first registration, if a quota has delayed that.
+    if (previous === undefined) await renewData(key);
+    return nowMs;
+  };
+
+  return (caller) => {
+    if (running.has(caller.name) || msOf(clock.nowNs()) < (dueAtMs.get(caller) ?? 0)) return;
+    running.add(caller.name);
+    caller.waitUntil(
+      renew(caller).then((renewedAtMs) => {
+        running.delete(caller.name);
+        if (renewedAtMs !== undefined) dueAtMs.set(caller, renewedAtMs + limits.api.renewalMs);
+      }),
+    );
+  };
+}

@@ -1,0 +1,97 @@
+/**
+ * Stores the encrypted segments of each user (docs/explanation/sync.md). The key of a segment is
+ * `OWNER ID BYTES`, so a listing is enough to compute the usage.
+ *
+ * A segment is stored before those that it replaces are deleted, which needs a free entry. If the main table
+ * is full, an append that does not grow uses the reserve table, so that users can still delete their data.
+ */
+import { accept, refuse } from "../../nara/base/outcome.ts";
+import { apiLimits } from "../../nara/base/server-api.ts";
+import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { limits } from "../base/limits.ts";
+import { createKeyQueues } from "../store/key-queues.ts";
+import type { Store, WriteResult } from "../store/store.ts";
+import { type Handlers, responseTo } from "./handler.ts";
+import type { Register } from "./registrations.ts";
+
+export interface SyncDeps {
+  readonly store: Store;
+  readonly register: Register;
+}
+
+type SyncHandlers = Handlers<"sync.list" | "sync.read" | "sync.append">;
+
+export const segmentTables = (store: Store) =>
+  [
+    store.table({ name: "segments", ...limits.store.segments }),
+    store.table({ name: "reserve-segments", ...limits.store.reserveSegments }),
+  ] as const;
+
+export function createSyncHandlers({ store, register }: SyncDeps): SyncHandlers {
+  const [main, reserve] = segmentTables(store);
+  /** A mutex for each user, because an append counts the segments before it writes. */
+  const { inOrder } = createKeyQueues();
+
+  const append: SyncHandlers["sync.append"] = async ({ id, data, replaces }, caller) => {
+    const segments = await listSegments(store, caller.key);
+    const obsolete = new Set(replaces);
+    const replaced = segments.filter((segment) => segment.id !== id && obsolete.has(segment.id));
+    const isRetry = segments.some((segment) => segment.id === id);
+    const growth = {
+      entries: (isRetry ? 0 : 1) - replaced.length,
+      bytes: replaced.reduce((sum, { bytes }) => sum - bytes, isRetry ? 0 : data.length),
+    };
+    if (growth.entries > 0 && segments.length >= apiLimits.segments) return refuse("quota");
+
+    const storeSegment = async (): Promise<WriteResult> => {
+      const entry = [`${caller.key} ${id} ${data.length}`, utf8(data)] as const;
+      const result = await main.put(...entry);
+      const isGrowing = growth.entries > 0 || growth.bytes > 0;
+      return result === "full" && !isGrowing ? reserve.put(...entry) : result;
+    };
+    const result = await caller.quota.write("segments", growth, async () => {
+      const stored = isRetry ? "stored" : await storeSegment();
+      if (stored !== "stored") return stored;
+      const deleted = await Promise.all(replaced.map(({ table, key }) => table.delete(key)));
+      return deleted.every(Boolean) ? "stored" : "failed";
+    });
+    if (result === "stored") register(caller);
+    return responseTo(result);
+  };
+
+  return {
+    async "sync.list"(_params, caller) {
+      const segments = await inOrder(caller.key, () => listSegments(store, caller.key));
+      if (segments.length > 0) register(caller);
+      return accept(segments.map(({ id }) => id));
+    },
+    async "sync.read"({ id }, caller) {
+      const [segment] = await listSegments(store, `${caller.key} ${id}`);
+      const data = await segment?.table.get(segment.key);
+      return accept(data === undefined ? null : fromUtf8(data));
+    },
+    "sync.append": (params, caller) => inOrder(caller.key, () => append(params, caller)),
+  };
+}
+
+/** Rewrites all segments of a user, and resolves with whether that succeeded. */
+export async function renewSegments(store: Store, owner: string): Promise<boolean> {
+  for (const { table, key } of await listSegments(store, owner)) {
+    const data = await table.get(key);
+    // Compare-and-swap does not bring back a segment that was deleted meanwhile.
+    const result = data && (await table.replace(key, data, data));
+    if (result === "failed" || result === "full") return false;
+  }
+  return true;
+}
+
+/** @param scope `OWNER` or `OWNER ID` */
+async function listSegments(store: Store, scope: string) {
+  const lists = segmentTables(store).map(async (table) =>
+    (await table.list(`${scope} `)).map((key) => {
+      const [, id = "", bytes] = key.split(" ");
+      return { table, key, id, bytes: Number(bytes) };
+    }),
+  );
+  return (await Promise.all(lists)).flat();
+}

@@ -1,0 +1,66 @@
+/**
+ * Limits the durable data that one client IP adds to each table per day (UTC). A table has capacity for
+ * more than the daily quota times the lifetime of its entries, so they expire before one IP can fill it.
+ * The counters are in the memory of each server.
+ */
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import type { Clock } from "../../nara/base/ports.ts";
+import { dayMs, limits } from "../base/limits.ts";
+import type { WriteResult } from "./store.ts";
+
+export type QuotaTable = keyof typeof limits.daily;
+
+/** Net growth, which may be negative. */
+export interface Growth {
+  readonly entries: number;
+  readonly bytes: number;
+}
+
+export interface DailyQuota {
+  /** Runs `write` if the growth fits, and otherwise returns "full". Only a stored write is charged. */
+  write(table: QuotaTable, growth: Growth, write: () => Promise<WriteResult>): Promise<WriteResult>;
+  /** Credits data that was added today and has now been deleted. */
+  refund(table: QuotaTable, deleted: Growth): void;
+}
+
+export const dayOf = (unixMs: number): number => Math.floor(unixMs / dayMs);
+
+/** The growth of a table when `value` replaces `previous`. */
+export const growthOf = (previous: Uint8Array | undefined, value: Uint8Array): Growth => ({
+  entries: previous === undefined ? 1 : 0,
+  bytes: value.length - (previous?.length ?? 0),
+});
+
+export function createDailyQuota(
+  clock: Pick<Clock, "nowNs">,
+  quotas = limits.daily,
+  onExceeded?: () => void,
+): DailyQuota {
+  const used = new Map<QuotaTable, Growth & { readonly day: number }>();
+
+  const add = (table: QuotaTable, growth: Growth): boolean => {
+    const day = dayOf(msOf(clock.nowNs()));
+    const before = used.get(table)?.day === day ? used.get(table) : undefined;
+    const entries = Math.max(0, (before?.entries ?? 0) + growth.entries);
+    const bytes = Math.max(0, (before?.bytes ?? 0) + growth.bytes);
+    const fits = entries <= quotas[table].entries && bytes <= quotas[table].bytes;
+    if (fits) used.set(table, { day, entries, bytes });
+    else onExceeded?.();
+    return fits;
+  };
+  const refund: DailyQuota["refund"] = (table, { entries, bytes }) =>
+    void add(table, { entries: -entries, bytes: -bytes });
+
+  return {
+    refund,
+    async write(table, { entries, bytes }, write) {
+      // Growth is reserved before the write, and shrinkage is credited after it.
+      const reserved = { entries: Math.max(0, entries), bytes: Math.max(0, bytes) };
+      if (!add(table, reserved)) return "full";
+      const result = await write();
+      const freed = { entries: reserved.entries - entries, bytes: reserved.bytes - bytes };
+      refund(table, result === "stored" ? freed : reserved);
+      return result;
+    },
+  };
+}

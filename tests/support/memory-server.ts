@@ -1,0 +1,96 @@
+/** The real handlers of the server API, with in-memory connections under virtual time. */
+import { createListeners } from "../../src/nara/base/listeners.ts";
+import { refuse } from "../../src/nara/base/outcome.ts";
+import type { Clock } from "../../src/nara/base/ports.ts";
+import type { ServerApi } from "../../src/nara/base/server-api.ts";
+import { type ApiDeps, createApi } from "../../src/server/api/api.ts";
+import type { Caller } from "../../src/server/api/handler.ts";
+import type { BusSubscription } from "../../src/server/cluster/bus.ts";
+import { createMemoryBus } from "../../src/server/cluster/memory-bus.ts";
+import { createNameOwners } from "../../src/server/relay/names.ts";
+import { createDailyQuota } from "../../src/server/store/daily-quota.ts";
+import { createMemoryStore } from "../../src/server/store/memory-store.ts";
+
+export interface MemoryConnection extends ServerApi {
+  /** Claims the name, as a handshake does, and connects if it is granted. */
+  connect(): Promise<void>;
+  /** Open requests fail, even if the server has handled them. New ones fail without waiting. */
+  disconnect(): void;
+}
+
+export interface MemoryServerOptions extends Partial<ApiDeps> {
+  /** In each direction. By default, requests need no virtual time. */
+  readonly latencyMs?: number;
+}
+
+export function createMemoryServer(clock: Clock, options: MemoryServerOptions = {}) {
+  const { store = createMemoryStore(clock), latencyMs } = options;
+  const unknown = async () => undefined;
+  const names = createNameOwners({
+    store,
+    clock,
+    presentKeyOf: () => undefined,
+    metKeyOf: unknown,
+  });
+  const api = createApi({
+    store,
+    clock,
+    bus: createMemoryBus(),
+    isSyncEnabled: true,
+    ownerOf: names.ownerOf,
+    lookUp: unknown,
+    villageOf: unknown,
+    takePats: async () => 0,
+    ...options,
+  });
+
+  const transmit = async (message: unknown) => {
+    const json = JSON.stringify(message);
+    if (latencyMs) await new Promise<void>((resolve) => clock.after(latencyMs, resolve));
+    return JSON.parse(json);
+  };
+
+  /** Starts disconnected. Connections that share a `quota` come from the same client IP. */
+  function createConnection(
+    nara: Pick<Caller, "name" | "key"> & Partial<Caller>,
+  ): MemoryConnection {
+    const { name, key, quota = createDailyQuota(clock) } = nara;
+    const [changes, newMail] = [createListeners<void>(), createListeners<void>()];
+    let session: { caller: Caller; mail: BusSubscription } | undefined;
+    let isFocused = false;
+    return {
+      state: () => (session ? "connected" : "disconnected"),
+      onStateChange: changes.add,
+      onMail: newMail.add,
+      setFocused(focused) {
+        isFocused = focused;
+      },
+      async request(method, params) {
+        const used = session;
+        if (used === undefined) return refuse("unavailable");
+        const result = await api.handle(used.caller, method, await transmit(params));
+        const response = await transmit(result);
+        return session === used ? response : refuse("unavailable");
+      },
+      async connect() {
+        if ((await names.claim({ name, publicKey: key }, quota)) !== "granted" || session) return;
+        session = {
+          caller: { village: 1, quota, mayRequest: () => true, waitUntil: () => {}, ...nara },
+          mail: api.onMail(key, async () => {
+            newMail.notify();
+            return isFocused;
+          }),
+        };
+        changes.notify();
+      },
+      disconnect() {
+        if (session === undefined) return;
+        session.mail.cancel();
+        session = undefined;
+        changes.notify();
+      },
+    };
+  }
+
+  return { store, names, api, createConnection };
+}
