@@ -33,7 +33,6 @@ const workerFilesForPages = [
   "src/worker/connect.ts",
   "src/worker/app-updates.ts",
   "src/worker/generated-names.ts",
-  "src/worker/key-values.ts",
   "src/worker/moving/moving-code.ts",
   "src/worker/moving/moving-secrets.ts",
   "src/worker/static-host.ts",

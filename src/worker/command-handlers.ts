@@ -20,6 +20,7 @@ import type { HostedNara } from "./hosted-nara.ts";
 import { isSameIdentity, recentlyReplaced } from "./identities.ts";
 import type { NaraRunner, NaraRunnerParts } from "./nara-runner.ts";
 import { isHostCommand } from "./parse-to-host.ts";
+import { copyForRename } from "./stored-user-data.ts";
 
 type CommandOutcome<Result> = Outcome<Result> | Promise<Outcome<Result>>;
 
@@ -120,8 +121,11 @@ export function createCommandHandler(
       return next.ok ? accept(describeSoul(next.value)) : next;
     }),
     rename: inTurn(async ({ name }) => {
-      const next = renamed(name);
-      return next.ok ? runner.changeIdentity(next.value) : next;
+      const [present, next] = [runner.identity(), renamed(name)];
+      if (!present.ok) return present;
+      if (!next.ok) return next;
+      const copied = await copyForRename(parts, present.value, next.value);
+      return copied.ok ? runner.changeIdentity(next.value) : copied;
     }),
     "export-soul": inTurn(async () => {
       const present = runner.identity();

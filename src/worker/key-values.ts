@@ -9,13 +9,13 @@ export interface KeyValues {
   update(key: string, change: (value: unknown) => unknown): Promise<void>;
 }
 
-export type Entry = readonly [key: string, value: unknown];
+export type DatabaseEntry = readonly [key: string, value: unknown];
 
 export interface Database extends Omit<KeyValues, "set"> {
   /** Returns all entries whose key starts with `prefix`. */
-  list(prefix: string): Promise<readonly Entry[]>;
+  list(prefix: string): Promise<readonly DatabaseEntry[]>;
   /** Writes all entries in one transaction; `undefined` deletes a key. */
-  write(entries: readonly Entry[]): Promise<void>;
+  write(entries: readonly DatabaseEntry[]): Promise<void>;
 }
 
 const storeName = "keep";
@@ -70,7 +70,7 @@ export function createIndexedDbValues(name: string, onClosed = (): void => {}): 
           promisifyRequest(objects.getAllKeys(range)),
           promisifyRequest<unknown[]>(objects.getAll(range)),
         ]);
-        return keys.map((key, at): Entry => [String(key), values[at]]);
+        return keys.map((key, at): DatabaseEntry => [String(key), values[at]]);
       }),
     write: (entries) =>
       store("readwrite", (objects) => {

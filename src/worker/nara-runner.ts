@@ -30,6 +30,7 @@ import type { HostState, NaraCopy, ToHost } from "./protocol.ts";
 import type { SettingChange, Settings } from "./settings.ts";
 import type { SoulStore } from "./soul-store.ts";
 import type { HostStorage, StorageState } from "./storage.ts";
+import { migrateDevice } from "./stored-user-data.ts";
 import { createWorkQueue } from "./work-queue.ts";
 import { villageOf } from "./worker-names.ts";
 
@@ -191,6 +192,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     { life, memories }: Continuation = {},
     villageVisit?: VillageVisit,
   ): Promise<void> => {
+    await migrateDevice(parts, identity);
     const stored = await store.readSettings();
     const maker = await parts.maker;
     if (stopsBefore !== stops) return unlock();

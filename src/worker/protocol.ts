@@ -130,6 +130,7 @@ const timeoutsMs: { readonly [Name in CommandName]?: number } = {
   // Files with 320 000 events need much less.
   "export-events": 600_000,
   "import-events": 600_000,
+  "import-soul": 600_000,
 };
 export const commandTimeoutMs = (name: CommandName): number => timeoutsMs[name] ?? usualTimeoutMs;
 

@@ -49,4 +49,6 @@ export function showNotifications(worker: ServiceWorkerGlobalScope): void {
 }
 
 const pathOf = ({ notice, from }: PushPayload): string =>
-  notice === "letter" ? addressOf("letters", from.key ?? from.name) : addressOf("nara", from.name);
+  notice === "letter"
+    ? addressOf("letters", from.key ?? from.name)
+    : addressOf("nara", from.key ?? from.name);

@@ -44,8 +44,8 @@ export interface SoulStore {
   writeSettings(settings: Settings): Promise<void>;
 }
 
-const replacedSoulsKey = "replaced soul";
-const settingsKey = "settings";
+export const replacedSoulsKey = "replaced soul";
+export const settingsKey = "settings";
 /** Characters of an unreadable value that are shown to the person. */
 const maxShownCharacters = 4096;
 
@@ -69,7 +69,9 @@ export function createSoulStore(storage: HostStorage, texts: CurrentTexts): Soul
     changeReplaced: (change) =>
       storage.update(replacedSoulsKey, (stored) => change(parseReplacedSouls(stored))),
     readSettings: async () => parseSettings(await storage.get(settingsKey)),
-    writeSettings: (next) => storage.set(settingsKey, { ...next }),
+    // Preserves preferences of version 0.2 whose migration has failed so far.
+    writeSettings: (next) =>
+      storage.update(settingsKey, (stored) => ({ ...Object(stored), ...next })),
   };
 }
 

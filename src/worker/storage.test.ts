@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { mintIdentity } from "../nara/identity/identity.ts";
 import { namedSoulOf } from "./identities.ts";
 import { createHostStorage } from "./storage.ts";
@@ -66,4 +66,65 @@ test("a full storage keeps the old soul while it has no space for its copy", asy
   await storage.set("soul", bob);
   await storage.check();
   expect([storage.state(), database.stored.get("soul")]).toEqual(["full", alice]);
+});
+
+async function storageOfAlice(entries = {}) {
+  const database = createMemoryValues({ soul: alice, ...entries });
+  const storage = createHostStorage(database);
+  await storage.get("soul");
+  await storage.list("data ");
+  return { database, storage };
+}
+
+test.each(["QuotaExceededError", "Internal error", "denied"])(
+  "user data that fails with %s is rejected, and never reappears",
+  async (error) => {
+    const { database, storage } = await storageOfAlice({ "data a": "old" });
+    database.failWith(error);
+    await expect(storage.write([["data a", "new"]])).rejects.toThrow();
+    await expect(storage.list("data ")).rejects.toThrow();
+    database.failWith(undefined);
+    await storage.storeAgain();
+    expect(await storage.list("data ")).toEqual([["data a", "old"]]);
+  },
+);
+
+test("a write does not rewrite other user data, not even after a failure", async () => {
+  const { database, storage } = await storageOfAlice({ "data a": "old" });
+  database.failWith("QuotaExceededError");
+  await storage.check();
+  database.failWith(undefined);
+  const write = vi.spyOn(database, "write");
+  await storage.write([["data b", "1"]]);
+  await storage.write([["data c", "2"]]);
+  expect(write.mock.calls.map(([batch]) => batch.map(([key]) => key).join())).toEqual([
+    "soul,data b",
+    "data c",
+  ]);
+});
+
+test("storing again restores the user data that was read or written", async () => {
+  const { database, storage } = await storageOfAlice({ "data a": "read", "data b": "deleted" });
+  await storage.write([
+    ["data b", undefined],
+    ["data c", "written"],
+  ]);
+  const before = new Map(database.stored);
+  database.stored.clear();
+  await expect(storage.write([["data d", "rejected"]])).rejects.toThrow();
+  expect(await storage.list("data ")).toHaveLength(2);
+  await storage.storeAgain();
+  expect(database.stored).toEqual(before);
+});
+
+test("storage that is denied from the start is volatile until it is allowed", async () => {
+  const database = createMemoryValues();
+  const storage = createHostStorage(database);
+  database.failWith("denied");
+  await storage.set("soul", alice);
+  await storage.write([["data a", "1"]]);
+  expect([storage.isVolatile, await storage.list("data ")]).toEqual([true, [["data a", "1"]]]);
+  database.failWith(undefined);
+  await storage.check();
+  expect([storage.isVolatile, database.stored.get("data a")]).toEqual([false, "1"]);
 });

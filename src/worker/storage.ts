@@ -13,7 +13,7 @@ import * as v from "valibot";
 import type { DeviceStore } from "../nara/base/device-store.ts";
 import { createListeners } from "../nara/base/listeners.ts";
 import { identityOf } from "../nara/identity/given-identity.ts";
-import type { Database, Entry, KeyValues } from "./key-values.ts";
+import type { Database, DatabaseEntry, KeyValues } from "./key-values.ts";
 
 /**
  * | state | why | what ends it |
@@ -90,21 +90,21 @@ export function createHostStorage(database: Database): HostStorage {
   };
 
   /** Writes the batch together with all dirty values, unless the stored soul has changed. */
-  const flush = async (batch: readonly Entry[]): Promise<StorageState> => {
+  const flush = async (batch: readonly DatabaseEntry[]): Promise<StorageState> => {
     const stored = await database.get(soulKey);
     if (isDeleted(stored)) return "cleared";
     const isOther = stored !== undefined && JSON.stringify(stored) !== JSON.stringify(seenSoul);
     if (isOther && memory.has(soulKey)) return "damaged";
     // After a failure, rewriting the soul tests whether writes work again.
     if (state !== "working" && memory.has(soulKey)) dirty.add(soulKey);
-    const entries = [...dirty].map((key): Entry => [key, memory.get(key)]).concat(batch);
+    const entries = [...dirty].map((key): DatabaseEntry => [key, memory.get(key)]).concat(batch);
     if (entries.length > 0) await database.write(entries);
     dirty.clear();
     for (const [key, value] of entries) remember(key, value);
     return "working";
   };
 
-  const check = async (batch: readonly Entry[] = []): Promise<void> => {
+  const check = async (batch: readonly DatabaseEntry[] = []): Promise<void> => {
     if (state !== "cleared") enter(await flush(batch).catch(stateAfter));
   };
 
@@ -119,7 +119,7 @@ export function createHostStorage(database: Database): HostStorage {
     return entries.filter(isText);
   };
 
-  const write = async (batch: readonly Entry[]): Promise<void> => {
+  const write = async (batch: readonly DatabaseEntry[]): Promise<void> => {
     if (isVolatile()) {
       for (const [key, value] of batch) defer(key, value);
       return;
@@ -167,7 +167,7 @@ export function createHostStorage(database: Database): HostStorage {
   };
 }
 
-const isText = (entry: Entry): entry is [string, string] => typeof entry[1] === "string";
+const isText = (entry: DatabaseEntry): entry is [string, string] => typeof entry[1] === "string";
 
 /**
  * Chromium denies with an `UnknownError`, which only its message tells from damage. A browser without

@@ -44,7 +44,7 @@ test("a newcomer accepts a link, and the two play a game", async ({ browser }) =
   await ben.getByLabel("Nickname").fill("Ben");
   expect(await complaintsOf(ben)).toEqual([]);
   await button(ben, "Accept").click();
-  await expect(ben).toHaveURL(`${server.url}/letters/${anaName}`);
+  await expect(ben).toHaveURL(/\/letters\/[\w-]{43}$/);
   await expect(ben.getByRole("textbox", { name: "Your letter" })).toBeVisible();
   await expect(ana.getByText("One has accepted.")).toBeVisible();
 

@@ -45,6 +45,31 @@ const ask = <Name extends CommandName>(page: Page, name: Name, input: CommandInp
     JSON.stringify({ name, input }),
   ) as Promise<CommandResults[Name]>;
 
+test("a letter reaches a friend, and its draft survives a failed save", { tag: "@core" }, async ({
+  browser,
+}) => {
+  const [ana, ben] = [await newPhone(browser), await newPhone(browser)];
+  await ana.goto(`${server.url}/invite`);
+  await ben.goto(await ana.locator("input[readonly]").inputValue());
+  await ben.getByRole("button", { name: "Accept" }).click();
+  const paper = ben.getByLabel("Your letter");
+  await paper.fill("Dear Ana");
+  await ana.keyboard.press("Escape");
+
+  const cdp = await ben.context().newCDPSession(ben);
+  await cdp.send("Storage.clearDataForOrigin", { origin: server.url, storageTypes: "indexeddb" });
+  await ben.getByRole("button", { name: "Send letter" }).click();
+  await expect(ben.getByText("This couldn't be saved")).toBeVisible();
+  await expect(paper).toHaveValue("Dear Ana");
+
+  await ask(ben, "store-again", {});
+  await ben.getByRole("button", { name: "Send letter" }).click();
+  await ana.getByRole("link", { name: "A letter from" }).click();
+  await expect(ana.locator(".letter-text")).toHaveText(["Dear Ana"]);
+  await expect(ben.locator(".letter")).toHaveText([/Dear Ana.*Delivered/]);
+  await Promise.all([ana.context().close(), ben.context().close()]);
+});
+
 test("a letter waits for a friend who is away, and comes first when she returns", async ({
   browser,
 }) => {

@@ -41,7 +41,6 @@ test("a note that no friend keeps is there at the next visit, and new friends ge
 }) => {
   await save(page);
   const storageState = await page.context().storageState({ indexedDB: true });
-  expect(JSON.stringify(storageState)).not.toContain("milk");
   await page.context().close();
   await server.stop();
   const port = new URL(server.url).port;

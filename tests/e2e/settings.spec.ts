@@ -46,3 +46,22 @@ test("a backup brings a nara back after its person has started over", async ({ p
   await page.getByRole("button", { name: `Restore ${name}` }).click();
   await expect.poll(() => naraNameOn(page)).toBe(name);
 });
+
+test("sync starts with the first change, and turning it off needs a confirmation", async ({
+  page,
+}) => {
+  await visitAfterBirth(page, server.url);
+  await openView(page, "/settings");
+  const sync = page.getByRole("region", { name: "Sync" });
+  await expect(sync).toContainText("Nothing to back up yet");
+  await page.getByLabel("Tease others").uncheck();
+  await expect(sync).toContainText("Backed up just now");
+
+  await sync.getByRole("checkbox").click();
+  await expect(sync.getByRole("alert")).toContainText("deletes the server's copy");
+  await expect(sync.getByRole("checkbox")).toBeChecked();
+  await sync.getByRole("button", { name: "Turn off and delete" }).click();
+  await expect(sync).toContainText("Everything stays on this device");
+  await sync.getByRole("checkbox").check();
+  await expect(sync).toContainText("Backed up just now");
+});

@@ -58,8 +58,10 @@ test("two pages on a static host meet at the broker, and shared links and invita
   await expect(alice.getByText("This site has no post office.")).toBeVisible();
   await bob.goto(await alice.getByRole("textbox", { name: "Link of the invitation" }).inputValue());
   await bob.getByRole("button", { name: "Accept" }).click();
-  await expect(bob).toHaveURL(`${host.url}letters/${name}`);
+  await expect(bob).toHaveURL(new RegExp(`^${host.url}letters/[\\w-]{43}$`));
   await expect(alice.getByText("One has accepted.")).toBeVisible();
+  await bob.goto(`${host.url}settings`);
+  await expect(bob.getByText("Everything stays on this device.")).toBeVisible();
 
   await Promise.all([alice.close(), bob.close()]);
   host.stop();

@@ -139,10 +139,10 @@ export const install = {
 export const storage = {
   denied:
     "This browser does not let this page store anything, so your nara lives only until you close it. To keep your nara, save a backup, allow cookies here, and restore the backup.",
-  full: "This browser has no space left. Your nara or its latest changes may be lost when you close this page. Free some space.",
+  full: "This browser has no space left. Changes can't be saved, and your nara may be lost when you close this page. Free some space.",
   damaged:
     "The storage of this browser is damaged, or holds another nara. Your nara may be lost when you close this page.",
-  cleared: "This browser has deleted your nara. It lives only until you close this page.",
+  cleared: "This browser has deleted your nara. Changes can't be saved until you store it again.",
   storeAgain: "Store it again",
   save: "Save a backup",
   notNow: "Not now",

@@ -40,7 +40,7 @@ export const notebook = {
   earlierIsNotKept: "Use it or copy it. It is removed when you save.",
   useEarlier: "Use this note",
   friendsTitle: "Friends who keep the note",
-  howSafe: "This browser keeps an encrypted copy, which moves with your nara and is in its backup.",
+  howSafe: "Your note is also saved on your devices and in your backups.",
   keptForOthers: (owners: number) =>
     owners === 0
       ? ""
@@ -158,7 +158,7 @@ export const about = {
     {
       question: "What if I close the page?",
       answer:
-        "Your nara sleeps until you come back. Then the neighbours tell it what it has missed. It lives only in this browser, so save a backup in the settings.",
+        "Your nara sleeps until you come back. Then the neighbours tell it what it has missed. Settings shows whether it is backed up.",
     },
   ],
   cannotInstall:

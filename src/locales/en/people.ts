@@ -67,6 +67,8 @@ export const friendship = {
   },
   score: ({ won, lost, drawn }: Score) => `Games: you won ${won}, lost ${lost}, ${drawn} drawn.`,
   troubles: {
+    serverFull: (name: string) =>
+      `The server is full and couldn't update your mailbox, so mail from ${name} may not reach you yet. Your nara will keep trying.`,
     none: (name: string) =>
       `This site has no post office. Your mail reaches ${name} only while both of you are online.`,
     unreachable: (name: string) =>
@@ -86,7 +88,7 @@ export const friendship = {
     "Muted: you do not see its postcards or its nickname, and its letters arrive silently. It is not told.",
   remove: "Remove friend",
   removeWarning: (name: string) =>
-    `This deletes all your letters with ${name} from this device, and ${name} can no longer write to you. You cannot undo it.`,
+    `This deletes all your letters with ${name} from all your devices, and ${name} can no longer write to you. You cannot undo it.`,
   confirmRemove: "Remove and delete letters",
   removed: "You are no longer friends.",
 };

@@ -52,7 +52,7 @@ export const postcards = {
   answerWithStamp: "Answer with a stamp",
   sheetTitle: "Postcard",
   notFound:
-    "Your nara does not remember this postcard, and it is not in your album. Only the browser that sent it can show it.",
+    "Your nara does not remember this postcard, and it is not in your album. Only the nara that sent it can show it.",
   cannotReturn: "A postcard could not find its way home now.",
   keptInAlbum: <Part>(albumLink: (words: string) => Part) => [
     "Your ",
@@ -64,7 +64,6 @@ export const postcards = {
 /** The album and its souvenirs. */
 export const album = {
   title: "Album",
-  notStored: "This browser does not store souvenirs. They vanish when your nara stops.",
   empty: <Part>(postLink: (words: string) => Part) => [
     "The album is empty. ",
     postLink("Send a postcard"),
@@ -85,7 +84,7 @@ export const album = {
   description: (text: string, names: readonly string[]) =>
     `${text} With marks of ${common.listNames(names)}.`,
   introduction:
-    "Postcards, stamps, games and certificates. Your nara forgets, but this browser keeps them.",
+    "Postcards, stamps, games and certificates. Your nara forgets, but the album keeps them.",
   certificateTitle: (signers: number) => `Certificate, signed by ${common.count(signers)} naras`,
   certificateText: (awakeMs: number) => `The neighbours agree: awake for ${common.age(awakeMs)}.`,
   share: <Part>(title: string, hidden: (words: string) => Part) => [

@@ -21,13 +21,32 @@ export const settings = {
   sound: { label: "Soft sounds" },
   vibration: { label: "Vibration" },
   keeping: "Keep your nara",
-  whyBackup:
-    "It lives only in this browser, so save a backup. Show the file to nobody: whoever has it can be your nara.",
+  whyBackup: "Keep your backup file private: whoever has it can be your nara.",
   saveBackup: "Save a backup",
   restore: "Restore a backup",
   moveAway: "Move to another device",
   bringHere: "Bring a nara here",
   startOver: "Start over",
+};
+
+/** The encrypted copy on the server. */
+export const sync = {
+  title: "Sync",
+  toggle: { label: "Back up and sync", meaning: "End-to-end encrypted" },
+  synced: (ago: string) => `Backed up ${ago}`,
+  states: {
+    empty: "Nothing to back up yet",
+    syncing: "Backing up…",
+    offline: "Can't back up right now. Your nara will keep trying.",
+    quota:
+      "Your backup on the server is full, so recent changes are only on this device. New letters still arrive, but friends won't see them as delivered until there is space or you turn sync off.",
+    off: "Sync is off. Everything stays on this device.",
+    unsupported: "This site doesn't offer sync. Everything stays on this device.",
+  },
+  deleting: "Sync is off. The server's copy will be deleted as soon as the server can be reached.",
+  turnOffWarning:
+    "This deletes the server's copy and stops sync on all your devices. Your passkey, your recovery link and automatic recovery will stop working. Nothing is deleted from this device.",
+  turnOff: "Turn off and delete",
 };
 
 /** A new name, and the way back to replaced naras. */
@@ -41,12 +60,13 @@ export const name = {
     otherCharacters: "Use only a–z, 0–9 and hyphens (-).",
   },
   whatChanges:
-    "With a new name, your nara gets a new body and a new character. The others meet it as a stranger, and nobody can read its note any more.",
+    "With a new name, your nara gets a new body and a new character. The others meet it as a stranger.",
   newName: "New name",
   newNameHint: "Use small letters, digits and hyphens, like noisy-bear-189.",
   preview: "Preview",
   startOverAs: (name: string) => `Start over as ${name}`,
-  undoHint: "You can undo this for a day, but the memories are lost. The album stays.",
+  undoHint:
+    "You can undo this for a day, but the memories are lost. Your settings and a copy of your album come along.",
   replacedNaras: "Replaced naras",
   aboutReplaced:
     "For a day, you can bring back a nara that was replaced here, but without its memories. If it lives on another device now, it stops there.",
@@ -69,9 +89,9 @@ export const backup = {
   same: "This is your present nara. There is nothing to restore.",
   replaces: (name: string) =>
     `This replaces ${name}. You can bring it back for a day, but without its memories. After that, only its backup can.`,
-  onlySoul: "Your note, friends and letters could not be read, so they are not in it.",
+  onlySoul: "Your friends, letters, note and album could not be read, so they are not in it.",
   friendsStay:
-    "Your friends and letters stay with your present nara. Save its backup to keep them.",
+    "Your friends, letters, note and album belong to your current nara. Save its backup to keep them.",
   savePresent: (name: string) => `Save a backup of ${name}`,
   confirm: (name: string) => `Restore ${name}`,
 };

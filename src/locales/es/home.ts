@@ -122,10 +122,11 @@ export const install: typeof english.install = {
 export const storage: typeof english.storage = {
   denied:
     "Este navegador no deja que esta página guarde nada, así que tu nara solo vive hasta que la cierres. Para conservarlo, guarda una copia, permite las cookies aquí y restaura la copia.",
-  full: "Este navegador no tiene espacio. Tu nara o sus últimos cambios pueden perderse al cerrar esta página. Libera espacio.",
+  full: "Este navegador no tiene espacio. No se pueden guardar cambios, y tu nara puede perderse al cerrar esta página. Libera espacio.",
   damaged:
     "El almacenamiento de este navegador está dañado o tiene otro nara. Tu nara puede perderse al cerrar esta página.",
-  cleared: "Este navegador ha borrado a tu nara. Solo vive hasta que cierres esta página.",
+  cleared:
+    "Este navegador ha borrado a tu nara. No podrás hacer cambios hasta que lo guardes de nuevo.",
   storeAgain: "Guardarlo de nuevo",
   save: "Guardar una copia",
   notNow: "Ahora no",

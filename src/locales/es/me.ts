@@ -39,8 +39,7 @@ export const notebook: typeof english.notebook = {
   earlierIsNotKept: "Úsala o cópiala. Se borrará cuando guardes.",
   useEarlier: "Usar esta nota",
   friendsTitle: "Amigos que guardan la nota",
-  howSafe:
-    "Este navegador guarda una copia cifrada, que se muda con tu nara y está en su copia de seguridad.",
+  howSafe: "Tu nota también se guarda en tus dispositivos y en tus copias de seguridad.",
   keptForOthers: (owners) =>
     owners === 0
       ? ""
@@ -153,7 +152,7 @@ export const about: typeof english.about = {
     {
       question: "¿Y si cierro la página?",
       answer:
-        "Tu nara duerme hasta que vuelvas. Entonces los vecinos le cuentan lo que se perdió. Solo vive en este navegador, así que guarda una copia en los ajustes.",
+        "Tu nara duerme hasta que vuelvas. Entonces los vecinos le cuentan lo que se perdió. En los ajustes puedes ver si tiene una copia de seguridad.",
     },
   ],
   cannotInstall:

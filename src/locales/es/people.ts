@@ -63,6 +63,8 @@ export const friendship: typeof english.friendship = {
   score: ({ won, lost, drawn }) =>
     `Partidas: ganaste ${won}, perdiste ${lost}, ${drawn} en empate.`,
   troubles: {
+    serverFull: (name) =>
+      `El servidor está lleno y no pudo actualizar tu buzón, así que quizá aún no te llegue el correo de ${name}. Tu nara seguirá intentándolo.`,
     none: (name) =>
       `Este sitio no tiene oficina de correos. Tu correo le llega a ${name} solo mientras los dos están en línea.`,
     unreachable: (name) =>
@@ -82,7 +84,7 @@ export const friendship: typeof english.friendship = {
     "Silenciado: no ves sus postales ni su apodo, y sus cartas llegan sin aviso. No se le avisa.",
   remove: "Quitar de amigos",
   removeWarning: (name) =>
-    `Esto borra de este dispositivo todas tus cartas con ${name}, y ${name} ya no podrá escribirte. No se puede deshacer.`,
+    `Esto borra de todos tus dispositivos todas tus cartas con ${name}, y ${name} ya no podrá escribirte. No se puede deshacer.`,
   confirmRemove: "Quitar y borrar las cartas",
   removed: "Ya no son amigos.",
 };

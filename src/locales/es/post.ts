@@ -46,7 +46,7 @@ export const postcards: typeof english.postcards = {
   answerWithStamp: "Responder con un sello",
   sheetTitle: "Postal",
   notFound:
-    "Tu nara no recuerda esta postal, y no está en tu álbum. Solo el navegador que la envió puede mostrarla.",
+    "Tu nara no recuerda esta postal, y no está en tu álbum. Solo el nara que la envió puede mostrarla.",
   cannotReturn: "Ahora una postal no encontraría el camino de vuelta.",
   keptInAlbum: (albumLink) => [
     "Tu ",
@@ -57,7 +57,6 @@ export const postcards: typeof english.postcards = {
 
 export const album: typeof english.album = {
   title: "Álbum",
-  notStored: "Este navegador no guarda souvenirs. Desaparecen cuando tu nara se detiene.",
   empty: (postLink) => [
     "El álbum está vacío. ",
     postLink("Envía una postal"),
@@ -75,8 +74,7 @@ export const album: typeof english.album = {
   stampReceived: (name, stamp) => `${name} respondió a tu postal con ${stamp}`,
   gameTitle: (name) => `Partida con ${name}`,
   description: (text, names) => `${text} Con matasellos de ${common.listNames(names)}.`,
-  introduction:
-    "Postales, sellos, partidas y diplomas. Tu nara olvida, pero este navegador los guarda.",
+  introduction: "Postales, sellos, partidas y diplomas. Tu nara olvida, pero el álbum los guarda.",
   certificateTitle: (signers) =>
     `Diploma, firmado por ${signers === 1 ? "1 nara" : `${signers} naras`}`,
   certificateText: (awakeMs) => `Los vecinos confirman: despierto durante ${common.age(awakeMs)}.`,

@@ -20,13 +20,32 @@ export const settings: typeof english.settings = {
   sound: { label: "Sonidos suaves" },
   vibration: { label: "Vibración" },
   keeping: "Conserva a tu nara",
-  whyBackup:
-    "Solo vive en este navegador, así que guarda una copia. No le muestres el archivo a nadie: quien lo tenga puede ser tu nara.",
+  whyBackup: "No compartas el archivo de tu copia: quien lo tenga puede ser tu nara.",
   saveBackup: "Guardar una copia",
   restore: "Restaurar una copia",
   moveAway: "Mudar a otro dispositivo",
   bringHere: "Traer un nara aquí",
   startOver: "Empezar de cero",
+};
+
+export const sync: typeof english.sync = {
+  title: "Sincronización",
+  toggle: { label: "Respaldar y sincronizar", meaning: "Con cifrado de extremo a extremo" },
+  synced: (ago) => `Última copia: ${ago}`,
+  states: {
+    empty: "Aún no hay nada que respaldar",
+    syncing: "Guardando la copia…",
+    offline: "Ahora no se puede guardar la copia. Tu nara seguirá intentándolo.",
+    quota:
+      "Tu copia en el servidor está llena, así que los últimos cambios solo están en este dispositivo. Las cartas nuevas siguen llegando, pero tus amigos no las verán como entregadas hasta que haya espacio o desactives la sincronización.",
+    off: "La sincronización está desactivada. Todo se queda en este dispositivo.",
+    unsupported: "Este sitio no ofrece sincronización. Todo se queda en este dispositivo.",
+  },
+  deleting:
+    "La sincronización está desactivada. La copia del servidor se borrará en cuanto haya conexión.",
+  turnOffWarning:
+    "Esto borra la copia del servidor y detiene la sincronización en todos tus dispositivos. Tu llave de acceso, tu enlace de recuperación y la recuperación automática dejarán de funcionar. No se borra nada de este dispositivo.",
+  turnOff: "Desactivar y borrar",
 };
 
 export const name: typeof english.name = {
@@ -39,13 +58,13 @@ export const name: typeof english.name = {
     otherCharacters: "Usa solo a–z, 0–9 y guiones (-).",
   },
   whatChanges:
-    "Con otro nombre, tu nara tendrá otro cuerpo y otro carácter. Para los demás será un desconocido, y nadie podrá leer ya su nota.",
+    "Con otro nombre, tu nara tendrá otro cuerpo y otro carácter. Para los demás será un desconocido.",
   newName: "Nombre nuevo",
   newNameHint: "Usa minúsculas, cifras y guiones, como en oso-ruidoso-189.",
   preview: "Vista previa",
   startOverAs: (name) => `Empezar de cero como ${name}`,
   undoHint:
-    "Puedes deshacerlo durante un día, pero los recuerdos se pierden. El álbum se conserva.",
+    "Puedes deshacerlo durante un día, pero los recuerdos se pierden. Te llevas tus ajustes y una copia del álbum.",
   replacedNaras: "Naras reemplazados",
   aboutReplaced:
     "Durante un día puedes recuperar a un nara que se reemplazó aquí, pero sin sus recuerdos. Si ahora vive en otro dispositivo, allí se detiene.",
@@ -67,9 +86,10 @@ export const backup: typeof english.backup = {
   same: "Este es tu nara actual. No hay nada que restaurar.",
   replaces: (name) =>
     `Esto reemplaza a ${name}. Puedes recuperarlo durante un día, pero sin sus recuerdos. Después, solo con su copia.`,
-  onlySoul: "No se pudieron leer tu nota, tus amigos ni tus cartas, así que no están en ella.",
+  onlySoul:
+    "No se pudieron leer tus amigos, tus cartas, tu nota ni tu álbum, así que no están en ella.",
   friendsStay:
-    "Tus amigos y tus cartas se quedan con tu nara actual. Guarda su copia para conservarlos.",
+    "Tus amigos, tus cartas, tu nota y tu álbum pertenecen a tu nara actual. Guarda su copia para conservarlos.",
   savePresent: (name) => `Guardar una copia de ${name}`,
   confirm: (name) => `Restaurar a ${name}`,
 };

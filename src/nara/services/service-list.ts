@@ -9,7 +9,9 @@ import { createNotifications } from "./notifications/notifications.ts";
 import type { Postcards } from "./postcards/postcards.ts";
 import { createRockPaperScissors } from "./rock-paper-scissors/rock-paper-scissors.ts";
 import type { Social } from "./social/social.ts";
+import { createAlbum } from "./user-data/album.ts";
 import { createBackup } from "./user-data/backup.ts";
+import { createPlant } from "./user-data/plant.ts";
 import type { PreferencesService } from "./user-data/preferences.ts";
 import type { SyncService } from "./user-data/sync.ts";
 
@@ -28,6 +30,8 @@ export const listServices = (connected: {
     connected.postcards.service,
     connected.friends,
     // These need only their context.
+    createAlbum(),
+    createPlant(),
     createBackup(),
     createNotifications(),
     createRockPaperScissors(),

@@ -2,7 +2,7 @@
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { noMesh } from "../../adapters/no-mesh.ts";
 import { mintIdentity } from "../identity/identity.ts";
-import { createNara, type Nara } from "../nara.ts";
+import { createNara, type Nara, type NaraParts } from "../nara.ts";
 import type { Service } from "../runtime/service.ts";
 import { createInMemoryPlaza } from "./in-memory-plaza.ts";
 import { createSeededRandom } from "./seeded-random.ts";
@@ -11,6 +11,7 @@ import { createVirtualClock } from "./virtual-clock.ts";
 export function createIdleNara(
   extraServices: readonly Service[] = [],
   clock = createVirtualClock(),
+  overrides: Partial<NaraParts> = {},
 ): Nara {
   const random = createSeededRandom(1);
   const { plaza } = createInMemoryPlaza({ clock });
@@ -18,5 +19,6 @@ export function createIdleNara(
     identity: mintIdentity(random.bytes(32)),
     extraServices,
     ports: { clock, random, plaza, crypto: createNobleCrypto(), mesh: noMesh, log: () => {} },
+    ...overrides,
   });
 }

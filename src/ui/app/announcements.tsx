@@ -13,7 +13,7 @@ export const Announcements = () => {
   const [absence, setAbsence] = page.absence;
   watchHiddenTime(document, setAbsence, client.nowMs);
   waveOnReturn(client, absence);
-  keepSouvenirs(client, page.album);
+  keepSouvenirs(client);
   return (
     <>
       <StorageNotice />

@@ -18,6 +18,7 @@ import {
   type PageName,
   type ViewName,
 } from "../../shared/addresses.ts";
+import { useNameOf } from "../base/friend-names.ts";
 import { basePath, isBehindHash, Link, putPageBelowSheet, useView } from "../base/navigation.tsx";
 import { followNotifications } from "../base/notifications.ts";
 import { usePage, useTexts } from "../base/page-context.ts";
@@ -62,15 +63,15 @@ const pages: Readonly<Record<PageName, Component>> = {
 };
 
 const sheets: Readonly<Record<Exclude<ViewName, PageName>, Sheet>> = {
-  nara: (props) => <Profile name={props.subject} />,
-  game: (props) => <Game name={props.subject} />,
+  nara: (props) => <Profile subject={props.subject} />,
+  game: (props) => <Game subject={props.subject} />,
   invite: () => <Invite />,
   accept: () => <Accept />,
   aura: () => <AuraSheet />,
   clout: () => <Clout />,
   event: (props) => <Event id={props.subject} />,
   postcard: (props) => <Postcard id={props.subject} />,
-  letters: (props) => <Conversation name={props.subject} />,
+  letters: (props) => <Conversation subject={props.subject} />,
   album: () => <AlbumSheet />,
   notebook: () => <Notebook />,
   bring: () => <BringHere />,
@@ -102,14 +103,15 @@ const PageWithSheet = (props: RouteSectionProps) => {
   const texts = useTexts("firstScreen");
   const titles = useTexts("titles");
   const view = useView();
+  const subjectName = useNameOf(() => view().subject);
   const page = createMemo<PageName>((before) => {
     const { name } = view();
     return isPage(name) ? name : before;
   }, "home");
   createEffect(() => {
     document.documentElement.dataset.page = page();
-    const { name, subject } = view();
-    const shown = names.shownName(name === "home" ? client.view.me.name : subject);
+    const { name } = view();
+    const shown = names.shownName(name === "home" ? client.view.me.name : subjectName());
     document.title = `${name === "home" ? shown : titles.views[name](shown)} · nara`;
   });
   onMount(() => window.setTimeout(() => startQueue.add("rest", preloadViews), preloadDelayMs));

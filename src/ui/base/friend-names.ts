@@ -1,9 +1,60 @@
-/** Addresses, postcards and events know a nara by name. These functions find what the person has decided about it. */
-import type { FriendsView, FriendView } from "../../nara/view/view.ts";
+/**
+ * A friend is identified by key, because a name can pass to another nara after it has expired. Events,
+ * postcards and old links have only a name, which stands for the neighbour who has it (with-friends.ts).
+ */
+import { type Accessor, createMemo } from "solid-js";
+import type { FriendView, NaraCard } from "../../nara/view/view.ts";
+import type { NaraView } from "../../nara/view/view-parts.ts";
+import { isolated } from "./names.ts";
+import { usePage } from "./page-context.ts";
 
-/** If two friends have the same name, it is the one among the neighbours (with-friends.ts). */
-export const friendWithName = ({ all }: FriendsView, name: string): FriendView | undefined =>
-  all.findLast((one) => one.name === name);
+type FriendsAndNeighbours = Pick<NaraView, "friends" | "neighbours">;
 
-export const isMutedName = ({ muted }: FriendsView, name: string | undefined): boolean =>
-  muted.some((one) => one.name === name);
+/** The subject of an address that identifies a friend: its key in base64url. */
+export const subjectOf = ({ key }: Pick<NaraCard, "key">): string =>
+  key.replaceAll("+", "-").replaceAll("/", "_").replace("=", "");
+
+/** @param subject a key in base64 or base64url, or a name */
+export function findFriend(view: FriendsAndNeighbours, subject: string): FriendView | undefined {
+  const { all } = view.friends;
+  const byKey = all.find((friend) => [friend.key, subjectOf(friend)].includes(subject));
+  return byKey ?? all.find((friend) => hasName(view, friend, subject));
+}
+
+export const isMutedName = (view: FriendsAndNeighbours, name: string | undefined): boolean =>
+  view.friends.muted.some((muted) => hasName(view, muted, name));
+
+/** The name of the nara in an address. It stays the same when that friend is removed. */
+export function useNameOf(subject: Accessor<string>): Accessor<string> {
+  const { view } = usePage().client;
+  const known = new Map<string, string>();
+  return createMemo(() => {
+    const friend = findFriend(view, subject());
+    if (friend) known.set(subject(), friend.name);
+    return known.get(subject()) ?? subject();
+  });
+}
+
+/** Like `shownName`, but friends who share a name are told apart by the start of their keys. */
+export function useFriendName(): (friend: NaraCard) => string {
+  const { client, names } = usePage();
+  return (friend) => {
+    if (!hasNamesake(client.view, friend)) return names.shownName(friend.name);
+    const tagged = `${friend.name} #${subjectOf(friend).slice(0, 4)}`;
+    return friend.nickname ? `${isolated(friend.nickname)} (${tagged})` : tagged;
+  };
+}
+
+export const hasNamesake = ({ friends }: FriendsAndNeighbours, { key, name }: NaraCard): boolean =>
+  friends.all.some((other) => other.name === name && other.key !== key);
+
+/** False if the name now belongs to a neighbour with another key. */
+function hasName(
+  view: FriendsAndNeighbours,
+  nara: Pick<NaraCard, "key" | "name">,
+  name: string | undefined,
+): boolean {
+  if (nara.name !== name) return false;
+  const holderKey = view.neighbours.find((neighbour) => neighbour.name === name)?.publicKey;
+  return !holderKey || holderKey === nara.key;
+}

@@ -148,4 +148,5 @@ const simplified = (text: string): string =>
     .replace(/[^\p{L}\p{N}]/gu, "") || text;
 
 /** Does the work of `<bdi>` in plain text, such as a title: the words around it keep their order. */
-const isolated = (text: string): string => (rightToLeft.test(text) ? `\u2068${text}\u2069` : text);
+export const isolated = (text: string): string =>
+  rightToLeft.test(text) ? `\u2068${text}\u2069` : text;

@@ -11,10 +11,7 @@ import {
 } from "solid-js";
 import { createStore } from "solid-js/store";
 import type { Catalogue } from "../../locales/catalogue.ts";
-import { createIndexedDbValues } from "../../worker/key-values.ts";
-import { ownWorker } from "../../worker/worker-names.ts";
 import type { Absence } from "./absence.ts";
-import { type Album, createAlbum } from "./album.ts";
 import { type Creatures, createCreatures } from "./creatures.ts";
 import { createInstaller, type Installer } from "./installer.ts";
 import { createKnownLooks, type RememberedPerson, rememberedPeople } from "./known-looks.ts";
@@ -31,7 +28,6 @@ export interface PageContext {
   readonly catalogue: Catalogue;
   readonly rememberedPeople: readonly RememberedPerson[];
   readonly creatures: Creatures;
-  readonly album: Album;
   readonly startQueue: StartQueue;
   /** How my nara looked before this page was loaded. Undefined at the first visit. */
   readonly lastLooks: LastLooks | undefined;
@@ -101,7 +97,6 @@ export const createPageContext = (host: NaraConnection, catalogue: Catalogue): P
     names: createNames(client, people),
     rememberedPeople: people,
     catalogue,
-    album: createAlbum(createIndexedDbValues(ownWorker)),
     creatures: createCreatures(window, createLandscapeMotion(document)),
     // Only the first visit may wait. Later visits show the stored colours immediately.
     startQueue: createStartQueue(betweenFrames(window, lastLooks === undefined)),

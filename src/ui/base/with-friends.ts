@@ -17,7 +17,7 @@ const asleep: Omit<
 };
 
 /** A friend is known by key. If another nara has its name now, the friend is shown instead. */
-function asNeighbour(friend: FriendView, named: NeighbourView | undefined): NeighbourView {
+export function asNeighbour(friend: FriendView, named?: NeighbourView): NeighbourView {
   const { key: publicKey, name, id, aura, personality, nickname, elsewhere } = friend;
   const known = named?.publicKey === publicKey && elsewhere === null ? named : undefined;
   if (known !== undefined && isCharacterKnown(known)) return known;
@@ -40,7 +40,12 @@ export function withFriends(
   { all }: Pick<FriendsView, "all">,
 ): readonly NeighbourView[] {
   const byName = new Map(neighbours.map((one) => [one.name, one]));
-  for (const friend of all) byName.set(friend.name, asNeighbour(friend, byName.get(friend.name)));
+  // Of friends who share a name, the one who is a neighbour comes last, and so keeps the name.
+  const present = new Map(neighbours.map((nara) => [nara.publicKey, nara]));
+  for (const friend of all.toSorted(
+    (a, b) => Number(present.has(a.key)) - Number(present.has(b.key)),
+  ))
+    byName.set(friend.name, asNeighbour(friend, present.get(friend.key)));
   return [...byName.values()];
 }
 

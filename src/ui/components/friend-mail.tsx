@@ -1,28 +1,27 @@
 /** What the page of a friend and the game with a friend have in common. */
 import { type Accessor, createEffect, createMemo, on, Show } from "solid-js";
 import type { FriendView } from "../../nara/view/view.ts";
-import { askNara } from "../base/ask-nara.ts";
+import { useFriendName } from "../base/friend-names.ts";
 import { usePage, useTexts } from "../base/page-context.ts";
 
 /** Says why mail does not wait for this friend at the post office. Shows nothing if it does. */
 export const MailTrouble = (props: { readonly friend: FriendView }) => {
-  const { client, names } = usePage();
+  const { client } = usePage();
+  const friendName = useFriendName();
   const { troubles } = useTexts("friendship");
-  const history = askNara("historyWith", () => [props.friend.key] as [string], {
-    again: () => props.friend.revision,
-  }).value;
-  const trouble = () => {
+  const trouble = (): keyof typeof troubles | undefined => {
     const { postOffice } = client.view.friends;
-    const state = history()?.findLast(({ isMine }) => isMine)?.state;
+    const state = props.friend.lastSentState;
     if (state === "rejected") return "refused";
     if (state === "no-mailbox" || state === "full") return state;
+    if (postOffice === "full") return "serverFull";
     return postOffice === "open" ? undefined : postOffice;
   };
   return (
     <Show when={trouble()}>
       {(found) => (
         <p class="notice" role="status">
-          {troubles[found()](names.shownName(props.friend.name))}
+          {troubles[found()](friendName(props.friend))}
         </p>
       )}
     </Show>

@@ -1,5 +1,7 @@
 /** Shows the names of naras: nickname first, and people different from residents (base/names.ts). */
 import { Index, Show } from "solid-js";
+import type { NaraCard } from "../../nara/view/view.ts";
+import { hasNamesake, useFriendName } from "../base/friend-names.ts";
 import type { NaraNames } from "../base/names.ts";
 import { usePage } from "../base/page-context.ts";
 
@@ -74,5 +76,25 @@ export const PlainNamesIn = (props: { readonly text: string }) => {
         </Show>
       )}
     </Index>
+  );
+};
+
+/** Like `NaraName`, for a nara that may be one of several friends with the same name. */
+export const FriendOrNaraName = (
+  props: Parameters<typeof NaraName>[0] & { readonly friend: NaraCard | undefined },
+) => {
+  const { view } = usePage().client;
+  const friendName = useFriendName();
+  return (
+    <Show
+      when={props.friend && hasNamesake(view, props.friend) && props.friend}
+      fallback={<NaraName {...props} />}
+    >
+      {(friend) => (
+        <bdi translate="no" class="nara-name person">
+          {friendName(friend())}
+        </bdi>
+      )}
+    </Show>
   );
 };

@@ -46,6 +46,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
     const view = state.status === "running" ? state.view : sampleView(0, Date.now());
     return {
       ...memoryAnswers(view),
+      listSouvenirs: () => accept([]),
       exportUserData: () => accept(""),
       "export-soul": () => accept({ soul, name: view.me.name }),
       checkpoints: ({ name }) =>

@@ -23,6 +23,7 @@ export function sampleFriend(
     ...{ isMuted: false, lastLetter: null, game: null, lastResult: null, revision: 0 },
     unreadLetters: news.filter(({ type, state }) => type === "letter" && state === "unread").length,
     elsewhere: null,
+    lastSentState: undefined,
     score: { won: 0, lost: 0, drawn: 0 },
     counts: { letter: never, wave: never, tease: never },
     ...more,

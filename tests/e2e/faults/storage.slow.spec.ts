@@ -9,9 +9,9 @@ const server = serverForAllTests("--residents", "1", "--calm-residents");
 
 const notice = (page: Page) => page.getByRole("alert");
 
-async function expectNicknameAnswer(page: Page, answer: RegExp): Promise<void> {
+async function expectNicknameAnswer(page: Page, answer: RegExp, nickname = "Ada"): Promise<void> {
   await openView(page, "/settings");
-  await page.getByLabel("Nickname").fill("Ada");
+  await page.getByLabel("Nickname").fill(nickname);
   await page.getByRole("button", { name: "Save", exact: true }).click();
   await expect(page.getByRole("dialog").getByText(answer)).toBeVisible();
   await page.keyboard.press("Escape");
@@ -67,15 +67,15 @@ test("a nara that is born in a full browser is stored when there is space", asyn
 
 test("a page whose data are cleared says so, and stores its nara again", async ({ page }) => {
   const name = await visitAfterBirth(page, server.url);
+  await expectNicknameAnswer(page, /^Saved/);
   const cdp = await page.context().newCDPSession(page);
   await cdp.send("Storage.clearDataForOrigin", { origin: server.url, storageTypes: "all" });
   await expect(notice(page)).toContainText("has deleted your nara");
   await page.setViewportSize({ width: 390, height: 800 });
-  await expectNicknameAnswer(page, /Changed, but not saved/);
+  await expectNicknameAnswer(page, /couldn't be saved/, "Eve");
 
   await notice(page).getByRole("button", { name: "Store it again" }).click();
   await expect(notice(page)).toHaveCount(0);
-  await expectNicknameAnswer(page, /^Saved/);
   await nameAtNextVisit(page);
   await openView(page, "/settings");
   await expect(page.getByLabel("Nickname")).toHaveValue("Ada");
@@ -87,7 +87,7 @@ test("a page whose data are cleared says so, and stores its nara again", async (
 test("a soul that is damaged while the page is open is not overwritten", async ({ page }) => {
   await visitAfterBirth(page, server.url);
   await storeValue(page, "soul", "garbage");
-  await expectNicknameAnswer(page, /Changed, but not saved/);
+  await expectNicknameAnswer(page, /couldn't be saved/);
   await expect(notice(page)).toContainText("is damaged");
 });
 

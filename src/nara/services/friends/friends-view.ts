@@ -50,6 +50,8 @@ export interface FriendView extends NaraCard {
   readonly isMuted: boolean;
   readonly unreadLetters: number;
   readonly lastLetter: MomentView | null;
+  /** The state of the latest message that this nara has sent, of any type. */
+  readonly lastSentState: MailState | undefined;
   /** The game in which it is my turn, or else the latest one. */
   readonly game: FriendGame | null;
   /** The latest game that is over. */
@@ -140,13 +142,15 @@ function friendView({ card, sinceMs, secret }: Friend, sources: ViewSources): Fr
     games.filter((game) => game.is === "over" && outcomes.includes(game.outcome)).length;
   const [lastLetter] = latestOf([mine.letter, theirs.letter], 1);
   const [lastSent] = latestOf(Object.values(mine), 1);
-  const isRejected = lastSent && conversations.stateOf(card.key, lastSent) === "rejected";
+  const lastSentState = lastSent && conversations.stateOf(card.key, lastSent);
   return {
     ...copyOf({ ...card, aura: far?.aura ?? card.aura }),
     sinceMs,
     elsewhere: far === undefined ? null : far.isAwake ? "awake" : "asleep",
     ...(far?.hat && { hat: { ...far.hat } }),
-    standing: isRejected ? "refused" : secret === undefined ? "friend" : "invited",
+    lastSentState,
+    standing:
+      lastSentState === "rejected" ? "refused" : secret === undefined ? "friend" : "invited",
     isMuted: isMuted(userData, card.key),
     unreadLetters: [...unread].filter(({ content }) => content.type === "letter").length,
     lastLetter: lastLetter === undefined ? null : momentOf(conversations, card.key, lastLetter),

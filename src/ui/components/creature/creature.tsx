@@ -23,9 +23,15 @@ export const Creature = (props: CreatureProps) => {
 };
 
 /** The small picture of a nara, by its name. If my nara has not met it, it shows an egg. */
-export const Face = (props: { readonly name: string; readonly size: number }) => {
+export const Face = (props: {
+  readonly name: string;
+  readonly size: number;
+  /** Overrides the name, which two friends may share. */
+  readonly looks?: CreatureLooks | undefined;
+}) => {
   const { client, rememberedPeople } = usePage();
   const looks = (): CreatureLooks | undefined =>
+    props.looks ??
     [client.view.me, ...client.view.neighbours, ...rememberedPeople].find(
       ({ name }) => name === props.name,
     );

@@ -10,10 +10,10 @@ import { StorageNotice } from "../../features/settings/storage-notice.tsx";
 import { Readers } from "./readers.tsx";
 
 export const AmongReaders = (props: { readonly website: string }) => {
-  const { client, album } = usePage();
+  const { client } = usePage();
   const texts = useTexts("village");
   const answer = createAnswer();
-  keepSouvenirs(client, album);
+  keepSouvenirs(client);
   // A sheet that was open must not open again when the nara is back from the website.
   onMount(() => history.replaceState({ sheets: 0 }, "", homeHref));
   return (

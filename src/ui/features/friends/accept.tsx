@@ -3,6 +3,7 @@ import { useLocation } from "@solidjs/router";
 import { createSignal, onCleanup, Show } from "solid-js";
 import type { InvitationView } from "../../../nara/view/view.ts";
 import { askNara } from "../../base/ask-nara.ts";
+import { subjectOf } from "../../base/friend-names.ts";
 import { useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
@@ -13,6 +14,8 @@ import { createSettingChanges, TextField } from "../../components/fields.tsx";
 import { CardName } from "./card-name.tsx";
 import { codeIn, linkOfInvitation } from "./invitation-link.ts";
 import "./friends.css";
+
+const retryDelayMs = 5000;
 
 export const Accept = () => {
   const texts = useTexts("inviting");
@@ -32,10 +35,23 @@ export const Accept = () => {
 };
 
 const Inspected = (props: { readonly code: string }) => {
-  const { value, trouble } = askNara("inspectInvitation", () => [props.code] as [string]);
+  const { view } = usePage().client;
+  const texts = useTexts("inviting");
+  const { notConnected } = useTexts("refusals");
+  // The server verifies the inviter, so the request is repeated until it gets through.
+  const [attempt, setAttempt] = createSignal(0);
+  const { value, trouble } = askNara("inspectInvitation", (): [string] => [props.code], {
+    again: () => [view.friends.postOffice, attempt()],
+  });
+  const isConnecting = (): boolean => trouble() === notConnected;
+  const timer = setInterval(() => isConnecting() && setAttempt(attempt() + 1), retryDelayMs);
+  onCleanup(() => clearInterval(timer));
   return (
     <>
-      <Show when={trouble()}>
+      <Show when={isConnecting() && !value()}>
+        <p role="status">{texts.connecting}</p>
+      </Show>
+      <Show when={!isConnecting() && trouble()}>
         <p class="notice" role="alert">
           {trouble()}
         </p>
@@ -54,7 +70,8 @@ const Offer = (props: { readonly invitation: InvitationView }) => {
   const lacksNickname = client.view.preferences.nickname === "";
   const [nickname, setNickname] = createSignal("");
   /** Without a connection, the person would not learn that the invitation was withdrawn. */
-  const isConnected = (): boolean => client.view.plaza.state === "open";
+  const isConnected = (): boolean =>
+    client.view.plaza.state === "open" && client.view.friends.postOffice !== "unreachable";
   let isOpen = true;
   onCleanup(() => {
     isOpen = false;
@@ -67,7 +84,7 @@ const Offer = (props: { readonly invitation: InvitationView }) => {
     const asked = client.ask("acceptInvitation", [props.invitation.code]);
     const friend = await answer.waitFor(asked, texts.accepting);
     // This also removes the secret from the address and from the history.
-    if (friend.ok && isOpen) replace("letters", friend.value.name);
+    if (friend.ok && isOpen) replace("letters", subjectOf(friend.value));
   };
 
   return (

@@ -50,7 +50,8 @@ export const Invite = () => {
   };
   let hasChosen = false;
   createEffect(() => {
-    if (hasChosen || (unused() === undefined && view.plaza.state !== "open")) return;
+    const isConnected = view.plaza.state === "open" && view.friends.postOffice !== "unreachable";
+    if (hasChosen || (unused() === undefined && !isConnected)) return;
     hasChosen = true;
     if (setShownExpiryMs(unused()?.expiresAtMs) === undefined) void invite();
   });

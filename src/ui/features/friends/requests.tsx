@@ -1,6 +1,7 @@
 /** Naras that have asked to be friends, each with Accept and Decline. */
 import { For, Show } from "solid-js";
 import type { InvitationView } from "../../../nara/view/view.ts";
+import { subjectOf } from "../../base/friend-names.ts";
 import { useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
@@ -14,7 +15,7 @@ export const Requests = (props: { readonly requests: readonly InvitationView[] }
   const answer = createAnswer();
   const accept = async ({ code }: InvitationView): Promise<void> => {
     const friend = await answer.waitFor(client.ask("acceptInvitation", [code]));
-    if (friend.ok) open("letters", friend.value.name);
+    if (friend.ok) open("letters", subjectOf(friend.value));
   };
   const decline = ({ code }: InvitationView) =>
     answer.waitFor(client.ask("dismissInvitation", [code]));

@@ -6,25 +6,29 @@ import type { GameResult } from "../../../nara/services/rock-paper-scissors/game
 import type { FriendView } from "../../../nara/view/view.ts";
 import type { Mood } from "../../../shared/creature/face.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
+import { findFriend, useNameOf } from "../../base/friend-names.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
 import { Dialog } from "../../components/dialog.tsx";
 import { MailTrouble, markOthersRead } from "../../components/friend-mail.tsx";
-import { NamesIn, NaraName } from "../../components/nara-name.tsx";
+import { FriendOrNaraName, NamesIn, NaraName } from "../../components/nara-name.tsx";
 import { gameResult } from "./game-result.ts";
 import "./game.css";
 
-export const Game = (props: { readonly name: string }) => {
+export const Game = (props: { readonly subject: string }) => {
   const { view } = usePage().client;
   const texts = useTexts("games");
+  const name = useNameOf(() => props.subject);
+  const friend = () => findFriend(view, props.subject);
   return (
-    <Dialog id="game" class="game" title={texts.title(<NaraName name={props.name} />)}>
+    <Dialog
+      id="game"
+      class="game"
+      title={texts.title(<FriendOrNaraName name={name()} friend={friend()} />)}
+    >
       <p class="story-line">{texts.rules}</p>
-      <Show
-        when={view.friends.all.find(({ name }) => name === props.name)}
-        fallback={<WithNeighbour name={props.name} />}
-      >
+      <Show when={friend()} fallback={<WithNeighbour name={props.subject} />}>
         {(friend) => <WithFriend friend={friend()} />}
       </Show>
     </Dialog>

@@ -1,6 +1,6 @@
 /** The home page: my nara in its landscape, its aura and clout, and the diary. */
-import { createEffect, onCleanup } from "solid-js";
-import { useViews } from "../../base/navigation.tsx";
+import { createEffect, onCleanup, Show } from "solid-js";
+import { Link, useViews } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
 import { InTurn } from "../../components/in-turn.tsx";
 import { Requests } from "../friends/requests.tsx";
@@ -16,7 +16,7 @@ import { PlazaNotice } from "./plaza-notice.tsx";
 import { UndoNotice } from "./undo-notice.tsx";
 
 export const Home = () => {
-  const { client, flags, reducedMotion, startQueue } = usePage();
+  const { client, catalogue, flags, reducedMotion, startQueue } = usePage();
   const { isSheetOpen } = useViews();
   const isBirthShown = !flags.has("birth-shown") && !reducedMotion;
   const birth = createBirthSteps(window, isBirthShown, isSheetOpen);
@@ -43,6 +43,12 @@ export const Home = () => {
           <div class="notices">
             <LetterCard />
             <PlazaNotice />
+            <Show when={client.view.sync.state === "quota"}>
+              <p class="notice" role="status">
+                {catalogue.sync.states.quota}{" "}
+                <Link view="settings">{catalogue.settings.title}</Link>
+              </p>
+            </Show>
             <Requests requests={client.view.friends.requests.slice(-1)} />
             <UndoNotice />
             <NotificationOffer />

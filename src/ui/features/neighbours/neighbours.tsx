@@ -2,14 +2,15 @@
 
 import { createMemo, createSignal, For, type JSX, Show } from "solid-js";
 import { hasWords } from "../../../nara/codec/written-text.ts";
-import type { NeighbourView } from "../../../nara/view/view.ts";
+import type { FriendView, NeighbourView } from "../../../nara/view/view.ts";
 import type { CreatureLooks } from "../../../shared/creature/drawing.ts";
 import { askNara } from "../../base/ask-nara.ts";
-import { friendWithName } from "../../base/friend-names.ts";
+import { findFriend, subjectOf } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { asNeighbour } from "../../base/with-friends.ts";
 import { Creature } from "../../components/creature/creature.tsx";
-import { NaraName } from "../../components/nara-name.tsx";
+import { FriendOrNaraName } from "../../components/nara-name.tsx";
 import { Page } from "../../components/page.tsx";
 import { Rows } from "../../components/part.tsx";
 import { isCutOff, shownOnline } from "../../components/shown-online.ts";
@@ -27,8 +28,14 @@ export const Neighbours = () => {
   const { view } = client;
   const texts = useTexts("neighbours");
   const [words, setWords] = createSignal("");
+  /** The neighbours have unique names, so they lack friends who share theirs with another friend. */
+  const namesakes = createMemo(() =>
+    view.friends.all
+      .filter(({ key, name }) => findFriend(view, name)?.key !== key)
+      .map((friend) => asNeighbour(friend)),
+  );
   const found = createMemo(() =>
-    sortNeighbours(view.neighbours).filter(({ name, nickname }) =>
+    sortNeighbours([...view.neighbours, ...namesakes()]).filter(({ name, nickname }) =>
       hasWords(`${name} ${nickname}`, words()),
     ),
   );
@@ -123,9 +130,13 @@ const Cards = (props: { readonly neighbours: readonly NeighbourView[] }) => {
     <ul class="neighbour-cards" ref={keepFocus(() => props.neighbours)}>
       <Rows each={props.neighbours}>
         {(one) => (
-          <Card looks={one} isAwake={shownOnline(one, view) === "ONLINE"}>
+          <Card
+            looks={one}
+            friend={findFriend(view, one.publicKey)}
+            isAwake={shownOnline(one, view) === "ONLINE"}
+          >
             <OnlineStatus online={shownOnline(one, view)} />
-            <Show when={friendWithName(view.friends, one.name)?.elsewhere}>
+            <Show when={findFriend(view, one.publicKey)?.elsewhere}>
               <small class="soft">{texts.elsewhere}</small>
             </Show>
           </Card>
@@ -137,6 +148,7 @@ const Cards = (props: { readonly neighbours: readonly NeighbourView[] }) => {
 
 interface CardProps {
   readonly looks: CreatureLooks & { readonly name: string };
+  readonly friend?: FriendView | undefined;
   readonly isAwake?: boolean;
   readonly children?: JSX.Element;
 }
@@ -144,8 +156,8 @@ interface CardProps {
 const Card = (props: CardProps) => (
   <li>
     <Creature looks={props.looks} asleep={!props.isAwake} />
-    <Link view="nara" subject={props.looks.name}>
-      <NaraName name={props.looks.name} withRealName />
+    <Link view="nara" subject={props.friend ? subjectOf(props.friend) : props.looks.name}>
+      <FriendOrNaraName friend={props.friend} name={props.looks.name} withRealName />
     </Link>
     {props.children}
   </li>

@@ -6,9 +6,12 @@ type NotePage = Pick<PageContext, "client" | "noteDraft">;
 
 const isRunning = (client: NotePage["client"]): boolean => client.host().status === "running";
 
-/** Neither the device nor a friend keeps the note. */
+/** The note is only in memory: neither the device, the server nor a confidant has it. */
 export const isNoteInDanger = ({ storage, view }: NotePage["client"]): boolean =>
-  storage() !== "working" && view.stash.savedAtMs > 0 && view.stash.confidants.length === 0;
+  storage() !== "working" &&
+  view.sync.state !== "synced" &&
+  view.stash.savedAtMs > 0 &&
+  view.stash.confidants.length === 0;
 
 /** Whether text would be lost if this page and its nara stopped now. */
 export const wouldLoseText = ({ client, noteDraft: [draft] }: NotePage): boolean =>

@@ -1,9 +1,10 @@
 /** The page Post: letters first, then postcards to write, follow and look at. And a sheet with one postcard. */
 
 import { useLocation } from "@solidjs/router";
-import { createEffect, createMemo, createResource, type JSX, on, onMount, Show } from "solid-js";
+import { createEffect, createMemo, type JSX, on, onMount, Show } from "solid-js";
 import type { PostcardUnderWay } from "../../../nara/view/view.ts";
 import type { KeptPostcard } from "../../../worker/protocol.ts";
+import { useAlbum } from "../../base/album.ts";
 import { isMutedName } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
@@ -41,8 +42,7 @@ const Postcards = () => {
   const { client, names, now } = usePage();
   const texts = useTexts("postcards");
   const cards = () => client.view.postcards;
-  const carried = () =>
-    cards().carriedCards.filter(({ from }) => !isMutedName(client.view.friends, from));
+  const carried = () => cards().carriedCards.filter(({ from }) => !isMutedName(client.view, from));
   let section!: HTMLElement;
   let returned!: HTMLUListElement;
   /** Most postcards return within seconds, while the person who sent them still looks at the form. */
@@ -118,9 +118,11 @@ const Postcards = () => {
 export const Postcard = (props: { readonly id: string }) => {
   const { view } = usePage().client;
   const texts = useTexts("postcards");
-  const [album] = createResource(usePage().album.read, { initialValue: [] });
+  const album = useAlbum();
   const hasId = ({ id }: { readonly id: string }): boolean => id === props.id;
-  const returned = createMemo(() => returnedCards(album.latest, view.postcards.home).find(hasId));
+  const returned = createMemo(() =>
+    returnedCards(album.souvenirs(), view.postcards.home).find(hasId),
+  );
   const underWay = () => view.postcards.underWay.find(hasId);
   return (
     <Dialog id="postcard" class="postcards" title={texts.sheetTitle}>
@@ -130,14 +132,17 @@ export const Postcard = (props: { readonly id: string }) => {
             <ReturnedPostcard
               id="card"
               card={card()}
-              ownCards={returnedCards(souvenirsOf(album.latest, view.me.id), view.postcards.home)}
-              sender={album.latest.find((one) => postcardOf(one)?.id === props.id)?.nara}
+              ownCards={returnedCards(
+                souvenirsOf(album.souvenirs(), view.me.id),
+                view.postcards.home,
+              )}
+              sender={album.souvenirs().find((one) => postcardOf(one)?.id === props.id)?.nara}
             />
           )}
         </Show>
         <Show when={underWay()}>{(card) => <UnderWay card={card()} />}</Show>
       </ul>
-      <Show when={!album.loading && !returned() && !underWay()}>
+      <Show when={!album.isLoading() && !returned() && !underWay()}>
         <p class="empty">{texts.notFound}</p>
       </Show>
     </Dialog>

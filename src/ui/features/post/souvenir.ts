@@ -21,7 +21,7 @@ import { firstCharacter } from "./journey.ts";
 
 type Mark = Souvenir["marks"][number];
 
-/** The album also keeps the souvenirs of naras that lived in this browser before. */
+/** The album also has the souvenirs from before a rename. */
 export const souvenirsOf = (album: readonly Souvenir[], naraId: string): readonly Souvenir[] =>
   album.filter(({ nara }) => nara.id === naraId);
 

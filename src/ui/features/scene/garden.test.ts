@@ -1,29 +1,26 @@
-import { expect, test } from "vitest";
-import { openBrowser, openForbiddingBrowser } from "../../testing/memory-page-values.ts";
-import { dayOf, visitGarden } from "./garden.ts";
+import { expect, test, vi } from "vitest";
+import { openBrowser } from "../../testing/memory-page-values.ts";
+import { dayOf, gardenOf, visitGarden } from "./garden.ts";
 
-test("the plant grows one step on each new day, however long the person was away", () => {
-  const page = openBrowser();
-  const stages = [10, 10, 11, 10, 11, 40, 41, 42].map((day) => visitGarden(page, "id", day)?.stage);
-  expect(stages.join(" ")).toBe("seed seed sprout sprout sprout leaves flower sprout");
+test("the plant flowers every third step, and the last three flowers stay", () => {
+  const stages = [0, 1, 2, 3, 4].map((steps) => gardenOf("id", steps).stage);
+  expect(stages.join(" ")).toBe("seed sprout leaves flower sprout");
+  expect(gardenOf("id", 2).flowers).toEqual([]);
+  expect(new Set(gardenOf("id", 12).flowers).size).toBe(3);
 });
 
-test("the last three flowers stay, and all are different", () => {
-  const page = openBrowser();
-  const gardens = Array.from({ length: 13 }, (_, day) => visitGarden(page, "id", day));
-  expect(gardens[2]?.flowers).toEqual([]);
-  expect(gardens[3]).toMatchObject({ stage: "flower", flowers: [expect.any(String)] });
-  expect(new Set(gardens[12]?.flowers).size).toBe(3);
-});
-
-test("another nara begins with a seed", () => {
-  const page = openBrowser();
-  visitGarden(page, "fox", 1);
-  expect(visitGarden(page, "owl", 2)?.stage).toBe("seed");
-});
-
-test("a browser that stores nothing gets no promise for tomorrow", () => {
-  expect(visitGarden(openForbiddingBrowser(), "id", 1)).toBeUndefined();
+test("the plant of version 0.2 is deleted only after its own nara has saved it", async () => {
+  const values = openBrowser();
+  values.write("garden", '{"naraId":"fox","day":10,"steps":2}');
+  const daysSentBy = async (naraId: string, ok: boolean) => {
+    const ask = vi.fn().mockResolvedValue({ ok });
+    await visitGarden({ ask }, values, naraId, 20);
+    return ask.mock.lastCall?.[1][0];
+  };
+  expect(await daysSentBy("owl", true)).toEqual([20]);
+  await daysSentBy("fox", false);
+  expect(await daysSentBy("fox", true)).toEqual([10, 9, 8, 20]);
+  expect(values.read("garden")).toBeUndefined();
 });
 
 test("a new day begins at midnight of the person's clock", () => {

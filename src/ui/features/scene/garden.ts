@@ -1,9 +1,10 @@
 /**
  * A plant beside my nara grows one step on each new day on which the person comes. It is part of the
- * picture, like a habit, and is stored in this browser only (docs/explanation/living-scene.md).
+ * picture, like a habit, and its age is user data (docs/explanation/living-scene.md).
  */
 import * as v from "valibot";
 import { disc, outlined, shape } from "../../../shared/creature/worn.ts";
+import type { NaraClient } from "../../base/nara-client.ts";
 import { type PageValues, parseJson } from "../../base/page-values.ts";
 
 export type PlantStage = "seed" | "sprout" | "leaves" | "flower";
@@ -15,15 +16,12 @@ export interface Garden {
   readonly flowers: readonly FlowerColour[];
 }
 
-interface Growth {
-  readonly naraId: string;
-  /** The last day on which the person came. See `dayOf`. */
-  readonly day: number;
-  readonly steps: number;
-}
-
-const key = "garden";
-const storedGrowth = v.object({ naraId: v.string(), day: v.number(), steps: v.number() });
+const oldKey = "garden";
+const oldGrowth = v.object({
+  naraId: v.string(),
+  day: v.number(),
+  steps: v.pipe(v.number(), v.minValue(0), v.maxValue(10_000)),
+});
 const stepsToFlower = 3;
 const flowerColours = ["pink", "yellow", "red", "blue", "violet"] as const;
 type FlowerColour = (typeof flowerColours)[number];
@@ -33,20 +31,25 @@ const maxFlowers = 3;
 export const dayOf = (atMs: number): number =>
   Math.floor((atMs - new Date(atMs).getTimezoneOffset() * 60_000) / 86_400_000);
 
-/** Lets the plant grow if this is a new day. Undefined if the browser stores nothing, because then it never grows. */
-export const visitGarden = (
+/**
+ * Records today's visit. Version 0.2 stored the last day and the number of steps in local storage;
+ * they are migrated as that many consecutive days.
+ */
+export async function visitGarden(
+  { ask }: Pick<NaraClient, "ask">,
   values: PageValues,
   naraId: string,
-  day: number,
-): Garden | undefined => {
-  const stored = parseJson(values.read(key));
-  const isKnown = v.is(storedGrowth, stored) && stored.naraId === naraId;
-  const before = isKnown ? stored : { naraId, day, steps: 0 };
-  const growth = day > before.day ? { naraId, day, steps: before.steps + 1 } : before;
-  return values.write(key, JSON.stringify(growth)) ? gardenOf(growth) : undefined;
-};
+  today: number,
+): Promise<void> {
+  const old = parseJson(values.read(oldKey));
+  const isMine = v.is(oldGrowth, old) && old.naraId === naraId;
+  const earlier = isMine ? Array.from({ length: old.steps + 1 }, (_, ago) => old.day - ago) : [];
+  // The storage notice already reports a failure.
+  const saved = await ask("growPlant", [[...earlier, today]]);
+  if (saved.ok && isMine) values.write(oldKey, undefined);
+}
 
-const gardenOf = ({ naraId, steps }: Growth): Garden => {
+export const gardenOf = (naraId: string, steps: number): Garden => {
   const bloomed = Math.floor(steps / stepsToFlower);
   const age = steps % stepsToFlower;
   const firstKind = naraId.charCodeAt(naraId.length - 1);

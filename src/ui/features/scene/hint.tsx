@@ -2,10 +2,10 @@
  * The garden, and the hints that stand below the name for a while, one after the other. The first invites a new
  * person to touch their nara. The next says what the plant does tomorrow. Once, one explains what a trend is.
  */
-import { createEffect, createMemo, createSignal, Match, onCleanup, Show, Switch } from "solid-js";
+import { createEffect, createMemo, createSignal, Match, onCleanup, Switch } from "solid-js";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
-import { dayOf, drawGarden, visitGarden } from "./garden.ts";
+import { dayOf, drawGarden, gardenOf, visitGarden } from "./garden.ts";
 
 /** How long each hint stays. The invitation ends earlier with a touch. */
 const hintLastsMs = { invitation: 40_000, plant: 20_000, trend: 10_000 };
@@ -24,12 +24,16 @@ export const Hint = (props: HintProps) => {
   const texts = useTexts("scene");
   const day = createMemo(() => dayOf(now()));
   const { values } = usePage();
-  const garden = createMemo(() => visitGarden(values, client.view.me.id, day()));
+  const isStored = (): boolean => client.storage() === "working";
+  createEffect(() => {
+    if (isStored()) void visitGarden(client, values, client.view.me.id, day());
+  });
+  const garden = createMemo(() => gardenOf(client.view.me.id, client.view.plant.steps));
   const [past, setPast] = createSignal<readonly string[]>([]);
   const hint = createMemo(() => {
     const isDue = {
       invitation: props.isNew,
-      plant: garden() !== undefined,
+      plant: isStored(),
       trend: props.isTrendInSight && !flags.has("trend-explained"),
     };
     const names = ["invitation", "plant", "trend"] as const;
@@ -51,16 +55,12 @@ export const Hint = (props: HintProps) => {
   });
   return (
     <>
-      <Show when={garden()}>
-        {(today) => (
-          <svg
-            class="garden"
-            viewBox="-84 -32 168 34"
-            aria-hidden="true"
-            innerHTML={drawGarden(today())}
-          />
-        )}
-      </Show>
+      <svg
+        class="garden"
+        viewBox="-84 -32 168 34"
+        aria-hidden="true"
+        innerHTML={drawGarden(garden())}
+      />
       <Switch>
         <Match when={hint() === "invitation"}>
           <p class="hint">

@@ -132,7 +132,15 @@ export const createFriendNewsReader = (jokes: Catalogue["jokes"], myName: string
       if (state !== "unread" || toldIds.has(id) || !name || !actor) continue;
       toldIds.add(id);
       const words = withJoke(jokes, { action: type, detail: text });
-      found.set(key + type, { ...newsDefaults, name, atMs: nowMs, actor, target: myName, words });
+      found.set(key + type, {
+        ...newsDefaults,
+        name,
+        atMs: nowMs,
+        actor,
+        friendKey: key,
+        target: myName,
+        words,
+      });
     }
     return [...found.values()];
   };

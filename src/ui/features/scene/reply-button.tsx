@@ -1,7 +1,6 @@
 /** Replies to what a neighbour did. The next scene shows the result. */
 
 import { createSignal, Show } from "solid-js";
-import { friendWithName } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
@@ -17,7 +16,7 @@ interface ReplyButtonProps {
 
 export const ReplyButton = (props: ReplyButtonProps) => {
   const { client, now } = usePage();
-  const { kind, name, nextTeaseAtMs = 0 } = props.reply;
+  const { kind, name, friendKey, nextTeaseAtMs = 0 } = props.reply;
   const texts = useTexts("scene");
   const label = texts.replies[kind];
   // The person chooses a hand or a stamp first.
@@ -37,9 +36,8 @@ export const ReplyButton = (props: ReplyButtonProps) => {
     if (isSent()) return;
     setClicked(true);
     props.onSend(name);
-    const friend = friendWithName(client.view.friends, name);
-    if (friend === undefined) void answer.waitFor(client.ask(kind, [name]));
-    else void answer.waitFor(client.ask("greetFriend", [friend.key, kind]));
+    if (friendKey === undefined) void answer.waitFor(client.ask(kind, [name]));
+    else void answer.waitFor(client.ask("greetFriend", [friendKey, kind]));
   };
   return (
     <>

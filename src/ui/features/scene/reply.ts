@@ -2,7 +2,7 @@
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { NaraView } from "../../../nara/view/view-parts.ts";
-import { friendWithName } from "../../base/friend-names.ts";
+import { findFriend } from "../../base/friend-names.ts";
 import { shownOnline } from "../../components/shown-online.ts";
 import type { News, SceneName } from "./scenes.ts";
 
@@ -10,6 +10,8 @@ export interface Reply {
   readonly kind: keyof Catalogue["scene"]["replies"];
   /** The neighbour that gets the reply. */
   readonly name: string;
+  /** Set if the reply is sent as mail. */
+  readonly friendKey?: string;
   /** Only if a wave is offered because the person may not tease yet. */
   readonly nextTeaseAtMs?: number;
 }
@@ -35,12 +37,9 @@ export const replyTo = (
   nextTeaseAtMs = 0,
 ): Reply | undefined => {
   const { name, actor, isMine } = news;
-  if (
-    (name === "social tease" || name === "social wave") &&
-    isMine &&
-    friendWithName(view.friends, actor)
-  )
-    return { kind: name === "social tease" ? "tease" : "wave", name: actor };
+  const friend = findFriend(view, news.friendKey ?? actor);
+  if ((name === "social tease" || name === "social wave") && isMine && friend)
+    return { kind: name === "social tease" ? "tease" : "wave", name: actor, friendKey: friend.key };
   const mustWait = name === "social tease" && nowMs < nextTeaseAtMs;
   const kind = mustWait ? "wave" : kinds[name];
   const neighbour = view.neighbours.find((one) => one.name === actor);

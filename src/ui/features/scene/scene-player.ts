@@ -76,7 +76,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
   const me = view.me.name;
   const queue = createSceneQueue(me, places, parts.mayBePerson);
   const readNews = createNewsReader(jokes);
-  const isMuted = (name: string): boolean => isMutedName(view.friends, name);
+  const isMuted = (name: string): boolean => isMutedName(view, name);
   const regulars = createMemo(() => parts.regulars().filter(({ name }) => !isMuted(name)));
   const friends = createMemo(() => parts.friends?.().filter((name) => !isMuted(name)) ?? []);
   const [cast, setCast] = createSignal<readonly PlacedNara[]>([]);

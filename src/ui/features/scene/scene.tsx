@@ -48,7 +48,7 @@ export const Scene = (props: SceneProps) => {
   const [isNew, setNew] = createSignal(!flags.has("introduced"));
   const me = view.me.name;
   const [lastScene, setLastScene] = createSignal<readonly News[]>(
-    latestNews(view, useTexts("jokes")).filter(({ actor }) => !isMutedName(view.friends, actor)),
+    latestNews(view, useTexts("jokes")).filter(({ actor }) => !isMutedName(view, actor)),
   );
   const [lastSceneAboutMe, setLastSceneAboutMe] = createSignal(lastScene());
   const [newsInSentence, setNewsInSentence] = createSignal(lastScene());
@@ -114,7 +114,9 @@ export const Scene = (props: SceneProps) => {
   });
 
   const readFriendNews = createFriendNewsReader(useTexts("jokes"), me);
-  const friends = createMemo(() => byLatestLetter(view.friends.all).map(({ name }) => name));
+  const friends = createMemo(() => [
+    ...new Set(byLatestLetter(view.friends.all).map(({ name }) => name)),
+  ]);
   const { cast, neighbour, isActing } = createScenePlayer({
     stage: () => ({
       area: props.area,

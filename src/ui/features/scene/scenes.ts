@@ -40,6 +40,8 @@ export interface News {
   readonly eventId: string;
   /** The nara that does something; "" for none. */
   readonly actor: string;
+  /** The key of the actor, if the news is mail from a friend. */
+  readonly friendKey?: string;
   /** The nara to which it is done; "" for none. */
   readonly target: string;
   /** What is said or written; "" for nothing. */

@@ -1,6 +1,7 @@
 /** The sentence under the name of my nara: what is happening, or what happened to my nara last. */
 
 import { createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
+import { subjectOf } from "../../base/friend-names.ts";
 import { isNotableOwnIdea } from "../../base/names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
@@ -69,7 +70,10 @@ export const Sentence = (props: SentenceProps) => {
     const one = news();
     if (one === undefined || isOffline()) return undefined;
     if (shown().length > 1) return { view: "neighbours" } as const;
-    if (one.name === "letter") return { view: "letters", subject: one.actor } as const;
+    if (one.friendKey !== undefined) {
+      const subject = subjectOf({ key: one.friendKey });
+      return { view: one.name === "letter" ? "letters" : "nara", subject } as const;
+    }
     const other = one.actor === client.view.me.name ? one.target : one.actor;
     return other === "" ? undefined : ({ view: "nara", subject: other } as const);
   };
@@ -92,7 +96,12 @@ export const Sentence = (props: SentenceProps) => {
     () => offer.replyFor(news(), possibleReply()),
     undefined,
     // The button keeps the focus while it offers the same reply.
-    { equals: (one, other) => one?.kind === other?.kind && one?.name === other?.name },
+    {
+      equals: (one, other) =>
+        one?.kind === other?.kind &&
+        one?.name === other?.name &&
+        one?.friendKey === other?.friendKey,
+    },
   );
   return (
     <div class="latest">

@@ -1,11 +1,13 @@
 /** All muted naras, also those that my nara has forgotten. */
 import { For, Show } from "solid-js";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { Answer, createAnswer } from "../../components/answer.tsx";
 import { hiddenWords } from "../../components/hidden-words.tsx";
 
 export const MutedNaras = () => {
   const { client } = usePage();
   const texts = useTexts("friendship");
+  const answer = createAnswer();
   return (
     <Show when={client.view.friends.muted.length > 0}>
       <section class="group" aria-label={texts.muted}>
@@ -16,7 +18,7 @@ export const MutedNaras = () => {
               <span translate="no">{one.name}</span>
               <button
                 type="button"
-                onClick={() => void client.ask("mute", [one.key, one.name, false])}
+                onClick={() => void answer.waitFor(client.ask("mute", [one.key, one.name, false]))}
               >
                 {texts.unmute}
                 {hiddenWords(` ${one.name}`)}
@@ -24,6 +26,7 @@ export const MutedNaras = () => {
             </div>
           )}
         </For>
+        <Answer answer={answer} />
       </section>
     </Show>
   );

@@ -21,6 +21,7 @@ import { NotificationSwitch } from "./notification-switch.tsx";
 import { saveBackup } from "./save-backup.ts";
 import { ReplacedNaras, StartOver } from "./start-over.tsx";
 import { StorageNotice } from "./storage-notice.tsx";
+import { SyncSettings } from "./sync-settings.tsx";
 
 /** With `?backup` in the address, the button for the backup has the focus. */
 export const Settings = () => {
@@ -37,6 +38,7 @@ export const Settings = () => {
       <Manners />
       <MutedNaras />
       <ThisDevice />
+      <SyncSettings />
       <section class="group">
         <h3>{texts.keeping}</h3>
         <div class="stack">
@@ -111,16 +113,15 @@ const Manners = () => {
   const texts = useTexts("settings");
   const { answer, setPreferences } = createSettingChanges();
   const manners = () => client.view.preferences;
-  let hours = manners().quietHours ?? night;
+  // What is typed can be invalid, so it may differ from what is saved.
+  const [hours, setHours] = createSignal(night);
+  createEffect(() => setHours({ ...(manners().quietHours ?? night) }));
   const changeTime = (end: keyof typeof night, typed: string): void => {
-    hours = { ...hours, [end]: parseMinute(typed) ?? hours[end] };
-    if (hours.fromMinute === hours.toMinute) answer.show(texts.sameTimes);
-    else void setPreferences({ quietHours: hours });
+    const quietHours = setHours({ ...hours(), [end]: parseMinute(typed) ?? hours()[end] });
+    if (quietHours.fromMinute === quietHours.toMinute) answer.show(texts.sameTimes);
+    else void setPreferences({ quietHours });
   };
-  const toggleQuietHours = (isOn: boolean) => {
-    hours = night;
-    return setPreferences({ quietHours: isOn ? hours : null });
-  };
+  const toggleQuietHours = (isOn: boolean) => setPreferences({ quietHours: isOn ? night : null });
   return (
     <section class="group">
       <h3>{texts.manners}</h3>
@@ -145,7 +146,7 @@ const Manners = () => {
               <span>{texts[end]}</span>
               <input
                 type="time"
-                value={formatMinute(hours[end])}
+                value={formatMinute(hours()[end])}
                 onChange={({ currentTarget }) => changeTime(end, currentTarget.value)}
               />
             </label>
@@ -157,7 +158,7 @@ const Manners = () => {
   );
 };
 
-/** These belong to the browser, and do not move with the nara. */
+/** These belong to the browser, and are not synced. */
 const ThisDevice = () => {
   const { flags, catalogue, values } = usePage();
   const texts = useTexts("settings");

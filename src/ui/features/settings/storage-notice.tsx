@@ -6,7 +6,7 @@ import { saveBackup } from "./save-backup.ts";
 
 export const StorageNotice = () => {
   const page = usePage();
-  const { client, album } = page;
+  const { client } = page;
   const texts = useTexts("storage");
   const answer = createAnswer();
   const [dismissed, setDismissed] = createSignal<string>();
@@ -16,8 +16,6 @@ export const StorageNotice = () => {
   };
   const storeAgain = async (): Promise<void> => {
     page.values.storeAgain();
-    // The album says itself if it cannot be stored.
-    await album.storeAgain().catch(() => {});
     await answer.waitFor(client.ask("store-again", {}));
   };
   return (

@@ -1,8 +1,9 @@
 /** The diary on Home: the three most important stories, or all news of friends, and below them a few more for each day. */
 
-import { type Accessor, createEffect, createMemo, createResource, For, Show } from "solid-js";
+import { type Accessor, createEffect, createMemo, For, Show } from "solid-js";
 import { roundedAgeMs } from "../../../../locales/formats.ts";
 import { minAbsenceMs } from "../../../../worker/protocol.ts";
+import { useAlbum } from "../../../base/album.ts";
 import { askNara } from "../../../base/ask-nara.ts";
 import { isMutedName } from "../../../base/friend-names.ts";
 import { Link, useViews } from "../../../base/navigation.tsx";
@@ -28,7 +29,7 @@ export const Diary = () => {
   const { view } = usePage().client;
   const all = useStories();
   const stories = createMemo(() => {
-    const onCard = letterStoryId(writerOnCard(view.friends)?.name ?? "");
+    const onCard = letterStoryId(writerOnCard(view.friends)?.key ?? "");
     return all().filter(({ id }) => id !== onCard);
   });
   const topCount = () => Math.max(latestCount, stories().filter(({ isFirst }) => isFirst).length);
@@ -102,9 +103,9 @@ export interface ToldStory extends Story {
 export const useStories = (): Accessor<readonly ToldStory[]> => {
   const { client, catalogue, names, absence } = usePage();
   const { view } = client;
-  const [album] = createResource(usePage().album.read, { initialValue: [] });
+  const album = useAlbum();
   const lastVisit = askNara("last-visit", () => ({})).value;
-  const isShown = (name?: string): boolean => !isMutedName(view.friends, name);
+  const isShown = (name?: string): boolean => !isMutedName(view, name);
   /** A story stays first after it is marked as read, so that no row moves while the person reads. */
   const unreadIds = new Set<string>();
   return createMemo(() => {
@@ -123,7 +124,7 @@ export const useStories = (): Accessor<readonly ToldStory[]> => {
         home: view.postcards.home,
         carriedCards: view.postcards.carriedCards.filter(({ from }) => isShown(from)),
       },
-      souvenirs: souvenirsOf(album.latest, view.me.id).filter(
+      souvenirs: souvenirsOf(album.souvenirs(), view.me.id).filter(
         ({ atMs }) => client.nowMs() - atMs < souvenirsForMs,
       ),
       kindOf: names.kindOf,

@@ -1,6 +1,7 @@
 /** What friends and readers have done, as rows of the diary. It is private, so it is not in the timeline. */
 import type { Catalogue } from "../../../../locales/catalogue.ts";
 import type { FriendsView, FriendView, MomentView } from "../../../../nara/view/view.ts";
+import { subjectOf } from "../../../base/friend-names.ts";
 import { withJoke } from "../../../components/with-joke.ts";
 import { dayOf, type Story } from "./stories.ts";
 
@@ -14,7 +15,7 @@ export interface FriendStory extends Story {
 type FriendLine = Pick<Story, "id" | "text" | "detail"> &
   Partial<Pick<FriendStory, "link" | "isWaiting">>;
 
-export const letterStoryId = (friendName: string): string => `letter ${friendName}`;
+export const letterStoryId = (friendKey: string): string => `letter ${friendKey}`;
 
 export function friendStoriesOf(
   catalogue: Catalogue,
@@ -27,7 +28,7 @@ export function friendStoriesOf(
     const line = friend && lineOf(catalogue, moment, friend);
     if (friend === undefined || line === undefined) return [];
     const { atMs, type, state } = moment;
-    const link = { view: "nara", subject: friend.name } as const;
+    const link = { view: "nara", subject: subjectOf(friend) } as const;
     const isUnread = state === "unread" && type !== "letter";
     return { ...shared, atMs, naras: [friend.name], link, isUnread, ...line };
   });
@@ -51,12 +52,12 @@ export function friendStoriesOf(
 function lineOf(
   { friendNews: texts, diary, letters, jokes }: Catalogue,
   { id, type, text, atMs }: MomentView,
-  { name, game: latest, lastResult, unreadLetters }: FriendView,
+  { key, name, game: latest, lastResult, unreadLetters }: FriendView,
 ): FriendLine | undefined {
-  if (type === "accept") return { id: `accept ${name}`, ...texts.accepted(name) };
+  if (type === "accept") return { id: `accept ${key}`, ...texts.accepted(name) };
   if (type === "wave") {
     const waves = diary.byOther.wave(name, null);
-    return { id: `friend waves ${name} ${dayOf(atMs)}`, text: waves, detail: texts.wave };
+    return { id: `friend waves ${key} ${dayOf(atMs)}`, text: waves, detail: texts.wave };
   }
   if (type === "tease") {
     const joke = withJoke(jokes, { action: "tease", detail: text });
@@ -64,16 +65,16 @@ function lineOf(
   }
   if (type === "letter") {
     return {
-      id: letterStoryId(name),
+      id: letterStoryId(key),
       text: texts.letter(name),
       detail: unreadLetters > 0 ? letters.sealed : texts.read,
-      link: { view: "letters", subject: name },
+      link: { view: "letters", subject: subjectOf({ key }) },
       isWaiting: unreadLetters > 0,
     };
   }
   const game = [latest, lastResult].find((one) => one?.id === text);
   if (!game) return undefined;
-  const row = { id: game.id, link: { view: "game", subject: name } } as const;
+  const row = { id: game.id, link: { view: "game", subject: subjectOf({ key }) } } as const;
   if (game.is === "my turn") return { ...row, ...texts.myTurn(name), isWaiting: true };
   if (game.is !== "over") return undefined;
   const { detail } = diary.game(name, game.mine, game.theirs, game.outcome);

@@ -2,6 +2,7 @@
 
 import { createSignal, Match, Show, Switch } from "solid-js";
 import type { FriendView, NeighbourView } from "../../../../nara/view/view.ts";
+import { subjectOf, useFriendName } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Answer, createAnswer } from "../../../components/answer.tsx";
@@ -18,13 +19,14 @@ interface FriendDeedsProps {
 
 /** All of this is mail, so the friend may be asleep. */
 export const FriendDeeds = (props: FriendDeedsProps) => {
-  const { client, names } = usePage();
+  const { client } = usePage();
+  const friendName = useFriendName();
   const texts = useTexts("friendship");
   const profile = useTexts("profile");
   const results = useTexts("deedResults");
   const jokes = useTexts("jokes");
   const answer = createAnswer();
-  const shownName = (): string => names.shownName(props.friend.name);
+  const shownName = (): string => friendName(props.friend);
   markOthersRead(() => props.friend);
 
   const greet = async (type: "wave" | "tease"): Promise<void> => {
@@ -47,7 +49,7 @@ export const FriendDeeds = (props: FriendDeedsProps) => {
   return (
     <>
       <div class="deeds with-friend">
-        <Link view="letters" subject={props.friend.name} class="button primary">
+        <Link view="letters" subject={subjectOf(props.friend)} class="button primary">
           {texts.writeLetter}
           <Show when={props.friend.unreadLetters > 0}>
             <small>{texts.unread(props.friend.unreadLetters)}</small>
@@ -59,7 +61,7 @@ export const FriendDeeds = (props: FriendDeedsProps) => {
         <button type="button" aria-disabled={answer.busy()} onClick={() => greet("tease")}>
           <span>{profile.tease(shownName(), hiddenWords)}</span>
         </button>
-        <Link view="game" subject={props.friend.name} class="button">
+        <Link view="game" subject={subjectOf(props.friend)} class="button">
           {profile.play} <small>{gameNote()}</small>
         </Link>
         <Answer answer={answer} about={props.friend.name} />
@@ -117,7 +119,8 @@ export const MuteAndRemove = (props: {
   readonly nara: NeighbourView;
   readonly friend: FriendView | undefined;
 }) => {
-  const { client, names } = usePage();
+  const { client } = usePage();
+  const friendName = useFriendName();
   const texts = useTexts("friendship");
   const common = useTexts("common");
   const answer = createAnswer();
@@ -156,7 +159,9 @@ export const MuteAndRemove = (props: {
       </div>
       <Show when={isConfirming()}>
         <div class="found" ref={(box) => queueMicrotask(() => box.scrollIntoView(false))}>
-          <p role="alert">{texts.removeWarning(names.shownName(props.nara.name))}</p>
+          <p role="alert">
+            {texts.removeWarning(props.friend ? friendName(props.friend) : props.nara.name)}
+          </p>
           <div class="buttons">
             <button type="button" onClick={stopConfirming}>
               {common.cancel}

@@ -1,7 +1,8 @@
 /** The sections of a nara's page: what it did lately, what it shares with my nara, and how it lives. */
 
-import { createResource, For, Index, type JSX, Show } from "solid-js";
+import { For, Index, type JSX, Show } from "solid-js";
 import type { Barrio, FriendView } from "../../../../nara/view/view.ts";
+import { useAlbum } from "../../../base/album.ts";
 import { askNara } from "../../../base/ask-nara.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
@@ -42,12 +43,12 @@ export const YouTwo = (props: { readonly name: string; readonly knowsCharacter: 
     again: () => view.timeline.findLast(({ isMine }) => isMine)?.id,
     everyMs: askEveryMs,
   });
-  const [album] = createResource(usePage().album.read, { initialValue: [] });
+  const album = useAlbum();
   const lines = (): readonly string[] => {
     const found = acquaintance.value();
     if (found === undefined) return [];
     const known = props.knowsCharacter ? found : { ...found, opinionOfMe: 0 };
-    const souvenirs = souvenirsOf(album.latest, view.me.id);
+    const souvenirs = souvenirsOf(album.souvenirs(), view.me.id);
     return sharedMemories(texts, props.name, known, souvenirs, now());
   };
   return (

@@ -2,13 +2,15 @@
 
 import { createResource, Match, Show, Switch } from "solid-js";
 import { buzzLevel } from "../../../../locales/formats.ts";
+import { findFriend, subjectOf, useNameOf } from "../../../base/friend-names.ts";
 import { isCharacterKnown } from "../../../base/known-looks.ts";
 import { HoodLink, Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
+import { asNeighbour } from "../../../base/with-friends.ts";
 import { Creature } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
 import { EmbedOffer } from "../../../components/embed-offer.tsx";
-import { NamesIn, NaraName } from "../../../components/nara-name.tsx";
+import { FriendOrNaraName, NamesIn } from "../../../components/nara-name.tsx";
 import { ShareNara } from "../../../components/share-nara.tsx";
 import { shownOnline } from "../../../components/shown-online.ts";
 import { Requests } from "../../friends/requests.tsx";
@@ -23,22 +25,29 @@ import "./profile.css";
  * My own nara, a neighbour, or a nara that mine has not met since its start. People reach all three by links
  * that others have shared.
  *
- * @param props.name any text, because it comes from the address.
+ * @param props.subject from the address: a name, a friend's key, or any other text.
  */
-export const Profile = (props: { readonly name: string }) => {
+export const Profile = (props: { readonly subject: string }) => {
   const { client, creatures, flags, names, now } = usePage();
   const { view } = client;
   const texts = useTexts("profile");
   const common = useTexts("common");
   const friendship = useTexts("friendship");
   let portrait!: HTMLDivElement;
-  const isMe = (): boolean => props.name === view.me.name;
-  const neighbour = () => view.neighbours.find(({ name }) => name === props.name);
-  const friend = () => view.friends.all.find(({ name }) => name === props.name);
-  const requests = () => view.friends.requests.filter(({ from }) => from.name === props.name);
+  const name = useNameOf(() => props.subject);
+  const friend = () => findFriend(view, props.subject);
+  const isMe = (): boolean => props.subject === view.me.name;
+  const neighbour = () => {
+    const found = friend();
+    const listed = view.neighbours.find(({ name, publicKey: key }) =>
+      found ? key === found.key : [name, key, subjectOf({ key })].includes(props.subject),
+    );
+    return listed ?? (found && asNeighbour(found));
+  };
+  const requests = () => view.friends.requests.filter(({ from }) => from.name === name());
   const kindInWords = (): string => {
     const standing = friend()?.standing;
-    if (standing === undefined) return texts.kinds[names.kindOf(props.name)];
+    if (standing === undefined) return texts.kinds[names.kindOf(name())];
     return standing === "invited" ? friendship.isInvited : friendship.isFriend;
   };
   const pat = () => creatures.in(portrait)?.pat();
@@ -49,7 +58,7 @@ export const Profile = (props: { readonly name: string }) => {
     return nara === undefined || !isCharacterKnown(nara);
   };
   const [elsewhere] = createResource(
-    () => lacksLooks() && props.name,
+    () => lacksLooks() && name(),
     (name) => findElsewhere(name, client),
   );
   const found = () => (lacksLooks() && elsewhere.state === "ready" ? elsewhere() : undefined);
@@ -73,7 +82,7 @@ export const Profile = (props: { readonly name: string }) => {
   const mood = (): string => {
     const { buzz = 0, trend = "" } = neighbour() ?? {};
     const word = common.buzz[buzzLevel(buzz)];
-    return trend === "" ? word : `${word}, ${common.trend(trend, props.name)}`;
+    return trend === "" ? word : `${word}, ${common.trend(trend, name())}`;
   };
   const whereItIs = (): string => {
     const other = found();
@@ -82,7 +91,11 @@ export const Profile = (props: { readonly name: string }) => {
     return other.isOnline ? texts.notMet : texts.asleep;
   };
   return (
-    <Dialog id="profile" class="profile" title={<NaraName name={props.name} withRealName />}>
+    <Dialog
+      id="profile"
+      class="profile"
+      title={<FriendOrNaraName friend={friend()} name={name()} withRealName />}
+    >
       <div class="portrait" ref={portrait}>
         <Show when={looks()}>
           {(one) => (
@@ -133,7 +146,7 @@ export const Profile = (props: { readonly name: string }) => {
             </Show>
             <Show when={!friend()}>
               <Deeds
-                name={props.name}
+                name={name()}
                 isOnline={isAwake()}
                 mayTeaseAtMs={one().ownerMayTeaseAtMs}
                 onReceived={pat}
@@ -157,18 +170,18 @@ export const Profile = (props: { readonly name: string }) => {
         </p>
       </Show>
       <Show when={friend()}>{(its) => <YouTwoFriends friend={its()} />}</Show>
-      <Lately name={props.name} />
+      <Lately name={name()} />
       <Show when={neighbour() && !friend()}>
-        <YouTwo name={props.name} knowsCharacter={!lacksLooks()} />
+        <YouTwo name={name()} knowsCharacter={!lacksLooks()} />
       </Show>
       <Show when={known()}>
         {(one) => (
           <>
-            <ItsLife name={props.name} barrio={one().barrio} />
+            <ItsLife name={name()} barrio={one().barrio} />
             <div class="buttons">
               {/* The first one, because it stays in its place when it opens. */}
-              <EmbedOffer name={props.name} />
-              <ShareNara name={props.name} />
+              <EmbedOffer name={name()} />
+              <ShareNara name={name()} />
             </div>
           </>
         )}
@@ -176,7 +189,7 @@ export const Profile = (props: { readonly name: string }) => {
       <Show when={neighbour()?.publicKey !== "" && neighbour()}>
         {(one) => <MuteAndRemove nara={one()} friend={friend()} />}
       </Show>
-      <HoodLink name={props.name} />
+      <HoodLink name={name()} />
     </Dialog>
   );
 };

@@ -1,9 +1,7 @@
-/** A sheet with the souvenirs that this browser keeps. Each one can be shared as a picture. */
+/** A sheet with the souvenirs. Each one can be shared as a picture. */
 
-import { createEffect, createMemo, createSignal, on, onMount, Show } from "solid-js";
-import { createStore, reconcile } from "solid-js/store";
-import type { Souvenir } from "../../../base/album.ts";
-import { maxOfKind } from "../../../base/album.ts";
+import { createEffect, createMemo, createSignal, on, Show } from "solid-js";
+import { type Souvenir, useAlbum } from "../../../base/album.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Dialog } from "../../../components/dialog.tsx";
@@ -20,30 +18,20 @@ import "./album.css";
 const perPage = 12;
 
 export const AlbumSheet = () => {
-  const { client, album } = usePage();
+  const { client } = usePage();
   const texts = useTexts("album");
-  const [kept, setKept] = createStore<{ souvenirs: readonly Souvenir[] }>({ souvenirs: [] });
-  /** Undefined until the present souvenirs of the nara were added. */
-  const [isStored, setStored] = createSignal<boolean>();
+  const album = useAlbum();
+  const error = keepSouvenirs(client);
   const [shown, setShown] = createSignal(perPage);
-  const showKept = async (): Promise<void> => {
-    setKept("souvenirs", reconcile(await album.read()));
-  };
-  // The nara may not answer, but its souvenirs are here.
-  onMount(showKept);
-  keepSouvenirs(client, album, async (isStoredNow) => {
-    await showKept();
-    setStored(isStoredNow);
-  });
-  const count = (): number => kept.souvenirs.length;
+  const count = (): number => album.souvenirs().length;
 
   return (
     <Dialog id="album" class="album" title={texts.title}>
       <p class="story-line">{texts.introduction}</p>
-      <Show when={isStored() === false}>
-        <p class="help trouble">{texts.notStored}</p>
+      <Show when={error()}>
+        <p class="help trouble">{error()}</p>
       </Show>
-      <Show when={isStored() && count() === 0}>
+      <Show when={!album.isLoading() && !error() && count() === 0}>
         <div class="empty">
           <p>
             {texts.empty((words) => (
@@ -53,15 +41,15 @@ export const AlbumSheet = () => {
         </div>
       </Show>
       <ul class="souvenirs" aria-label={texts.list}>
-        <Rows each={kept.souvenirs.slice(0, shown())}>{(one) => <Card souvenir={one} />}</Rows>
+        <Rows each={album.souvenirs().slice(0, shown())}>{(one) => <Card souvenir={one} />}</Rows>
       </ul>
       <Show when={count() > shown()}>
         <button type="button" class="more" onClick={() => setShown(shown() + perPage)}>
           {texts.showMore}
         </button>
       </Show>
-      <Show when={count() >= maxOfKind}>
-        <p class="help">{texts.room(maxOfKind)}</p>
+      <Show when={count() >= client.view.album.maxPerKind}>
+        <p class="help">{texts.room(client.view.album.maxPerKind)}</p>
       </Show>
     </Dialog>
   );

@@ -1,6 +1,5 @@
 /** Puts the souvenirs of the nara into the album while a page is open. */
-import { createEffect, on } from "solid-js";
-import type { Album } from "../../../base/album.ts";
+import { type Accessor, createEffect, createMemo, createSignal, on } from "solid-js";
 import type { NaraClient } from "../../../base/nara-client.ts";
 import {
   checkpointSouvenir,
@@ -15,13 +14,12 @@ import {
 /**
  * Adds the present souvenirs, and later each new one, until the component that called this is removed.
  *
- * @param onKept called after each time. `isStored` is false if the browser refuses to store them.
+ * @returns why the latest ones could not be saved; undefined if they were
  */
 export const keepSouvenirs = (
-  client: Pick<NaraClient, "view" | "ask">,
-  album: Pick<Album, "add" | "read">,
-  onKept: (isStored: boolean) => void = () => {},
-): void => {
+  client: Pick<NaraClient, "view" | "ask" | "storage">,
+): Accessor<string | undefined> => {
+  const [error, setError] = createSignal<string>();
   const { view } = client;
   const games = () => gamesOfPerson(view.timeline);
   const latest = (): string =>
@@ -32,26 +30,27 @@ export const keepSouvenirs = (
       view.memory.kinds.find(({ kind }) => kind === "checkpoint")?.held,
     ].join();
 
-  const keep = async (): Promise<void> => {
+  const keep = async () => {
     const found = [
       ...view.postcards.home.map((card) => postcardSouvenir(card, view)),
       ...games().map((line) => gameSouvenir(line, view)),
     ];
-    const kept = souvenirsOf(await album.read(), view.me.id);
+    const album = await client.ask("listSouvenirs", []);
+    if (!album.ok) return album;
+    const kept = souvenirsOf(album.value, view.me.id);
     found.push(...stampSouvenirs(returnedCards(kept, view.postcards.home), view));
     const checkpoints = await client.ask("checkpoints", { name: view.me.name });
     if (checkpoints.ok) {
       found.push(...checkpoints.value.map((one) => checkpointSouvenir(one, view)));
     }
-    await album.add(found);
+    return client.ask("addSouvenirs", [found]);
   };
 
   createEffect(
-    on(latest, () => {
-      keep().then(
-        () => onKept(true),
-        () => onKept(false),
-      );
+    on([createMemo(latest), client.storage], async () => {
+      const saved = await keep();
+      setError(saved.ok ? undefined : saved.refusal);
     }),
   );
+  return error;
 };

@@ -2,7 +2,7 @@
 import { createEffect, createMemo, createSignal, on, Show } from "solid-js";
 import type { FriendView, MomentView } from "../../../../nara/view/view.ts";
 import { askNara } from "../../../base/ask-nara.ts";
-import { friendWithName } from "../../../base/friend-names.ts";
+import { findFriend, useFriendName, useNameOf } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { createPageInSight } from "../../../base/page-in-sight.ts";
@@ -17,18 +17,23 @@ import "./letters.css";
 
 const lettersAtOnce = 30;
 
-/** @param props.name any text, because it comes from the address. */
-export const Conversation = (props: { readonly name: string }) => {
+/** @param props.subject from the address: a friend's key or name, or any other text. */
+export const Conversation = (props: { readonly subject: string }) => {
   const { client, names } = usePage();
   const texts = useTexts("letters");
-  const shownName = (): string => names.shownName(props.name);
+  const friendName = useFriendName();
+  const name = useNameOf(() => props.subject);
+  const friend = () => findFriend(client.view, props.subject);
+  const shownName = (): string => {
+    const found = friend();
+    return found ? friendName(found) : names.shownName(name());
+  };
   const title = (
     <>
-      <Face name={props.name} size={44} />
+      <Face name={name()} looks={friend()} size={44} />
       <span>{texts.titleWith(shownName())}</span>
     </>
   );
-  const friend = () => friendWithName(client.view.friends, props.name);
   return (
     <Dialog id="letters" class="conversation" title={title}>
       <Show
@@ -38,7 +43,7 @@ export const Conversation = (props: { readonly name: string }) => {
       >
         {(_key) => <Show when={friend()}>{(found) => <Letters friend={found()} />}</Show>}
       </Show>
-      <Link view="nara" subject={props.name} class="hood-link">
+      <Link view="nara" subject={props.subject} class="hood-link">
         {texts.visit(shownName())}
       </Link>
     </Dialog>
@@ -46,24 +51,31 @@ export const Conversation = (props: { readonly name: string }) => {
 };
 
 const Letters = (props: { readonly friend: FriendView }) => {
-  const { client, names } = usePage();
+  const { client } = usePage();
+  const friendName = useFriendName();
   const texts = useTexts("letters");
   const { key } = props.friend;
-  const history = askNara("historyWith", () => [key] as [string], {
+  const total = (): number => props.friend.counts.letter.mine + props.friend.counts.letter.theirs;
+  const [pages, setPages] = createSignal(1);
+  // All unread letters are shown, and they stay when they are marked as read.
+  const mostUnread = createMemo((most: number) => Math.max(most, props.friend.unreadLetters), 0);
+  const shownCount = (): number => pages() * lettersAtOnce + mostUnread();
+  const history = askNara("latestLetters", (): [string, number] => [key, shownCount()], {
     again: () => props.friend.revision,
   });
-  const letters = createMemo(() => history.value()?.filter(({ type }) => type === "letter") ?? []);
-  const [shownCount, setShownCount] = createSignal(lettersAtOnce + props.friend.unreadLetters);
+  const letters = () => history.value() ?? [];
   let list!: HTMLUListElement;
   const firstUnread = () => letters().find(({ state }) => state === "unread");
 
   const isInSight = createPageInSight(document);
   createEffect(() => {
-    if (isInSight() && firstUnread()) void client.ask("markRead", [key, "letters"]);
+    // A letter that was written offline can sort before those that are shown.
+    const hasUnread = firstUnread() || (history.value() && props.friend.unreadLetters > 0);
+    if (isInSight() && hasUnread) void client.ask("markRead", [key, "letters"]);
   });
   createEffect(
     on(
-      createMemo(() => letters().length),
+      createMemo(() => letters().at(-1)?.id),
       () => {
         // A letter that arrives must not take the paper away from a person who is writing.
         if (document.activeElement instanceof HTMLTextAreaElement) return;
@@ -78,38 +90,40 @@ const Letters = (props: { readonly friend: FriendView }) => {
       <Show when={props.friend.elsewhere}>
         {(state) => (
           <p class="help">
-            {texts.elsewhere[isCutOff(client.view) ? "unknown" : state()](
-              names.shownName(props.friend.name),
-            )}
+            {texts.elsewhere[isCutOff(client.view) ? "unknown" : state()](friendName(props.friend))}
           </p>
         )}
       </Show>
       <Show when={history.trouble()}>{(trouble) => <p class="notice">{trouble()}</p>}</Show>
       <Show when={props.friend.lastLetter === null}>
-        <p class="story-line">{texts.noLetters(names.shownName(props.friend.name))}</p>
+        <p class="story-line">{texts.noLetters(friendName(props.friend))}</p>
       </Show>
-      <Show when={letters().length > shownCount()}>
-        <button type="button" onClick={() => setShownCount(shownCount() + lettersAtOnce)}>
+      <Show when={total() > shownCount()}>
+        <button type="button" onClick={() => setPages(pages() + 1)}>
           {texts.showEarlier}
         </button>
       </Show>
       <ul aria-label={texts.title} ref={list}>
-        <Rows each={letters().slice(-shownCount())}>
-          {(letter) => <Letter letter={letter} friendName={props.friend.name} />}
+        <Rows each={letters()}>
+          {(letter) => <Letter letter={letter} friendName={friendName(props.friend)} />}
         </Rows>
       </ul>
+      <Show when={client.view.friends.postOffice === "full"}>
+        <p class="notice" role="status">
+          {useTexts("friendship").troubles.serverFull(friendName(props.friend))}
+        </p>
+      </Show>
       <LetterForm friend={props.friend} />
     </>
   );
 };
 
 const Letter = (props: { readonly letter: MomentView; readonly friendName: string }) => {
-  const { client, names, now } = usePage();
+  const { client, now } = usePage();
   const texts = useTexts("letters");
   const { timeAgo } = useTexts("common");
-  const friendName = (): string => names.shownName(props.friendName);
   const whereabouts = () =>
-    whereaboutsOf(texts, props.letter.state, client.view.friends.postOffice, friendName());
+    whereaboutsOf(texts, props.letter.state, client.view.friends.postOffice, props.friendName);
   return (
     <li class="letter" classList={{ mine: props.letter.isMine }} data-letter={props.letter.id}>
       <div class="airmail">
@@ -118,7 +132,7 @@ const Letter = (props: { readonly letter: MomentView; readonly friendName: strin
           {props.letter.text}
         </p>
         <small>
-          {props.letter.isMine ? texts.you : friendName()},{" "}
+          {props.letter.isMine ? texts.you : props.friendName},{" "}
           <Time atMs={props.letter.atMs}>{timeAgo(now(), Math.min(now(), props.letter.atMs))}</Time>
         </small>
       </div>

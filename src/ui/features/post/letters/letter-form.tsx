@@ -3,15 +3,17 @@ import { createSignal } from "solid-js";
 import { charactersOf, cleanText, excessCharacters } from "../../../../nara/codec/written-text.ts";
 import { letterLimit } from "../../../../nara/services/friends/limits.ts";
 import type { FriendView } from "../../../../nara/view/view.ts";
+import { useFriendName } from "../../../base/friend-names.ts";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Answer, createAnswer } from "../../../components/answer.tsx";
 
 /** @param props.friend is read once; another friend needs another form. */
 export const LetterForm = (props: { readonly friend: FriendView }) => {
-  const { client, names, values } = usePage();
+  const { client, values } = usePage();
   const texts = useTexts("letters");
   const { tooLong, lengthSlash } = useTexts("postcards");
-  const { key, name } = props.friend;
+  const friendName = useFriendName();
+  const { key } = props.friend;
   const draftName = `letter-draft:${client.view.me.id}:${key}`;
   const [draft, setDraft] = createSignal(values.read(draftName) ?? "");
   const write = (text: string): void => {
@@ -23,7 +25,7 @@ export const LetterForm = (props: { readonly friend: FriendView }) => {
   const hint = (): string => {
     if (excess() > 0) return tooLong(excess());
     const hasPostOffice = client.view.friends.postOffice !== "none";
-    return (hasPostOffice ? texts.onlyFor : texts.noPostOffice)(names.shownName(name));
+    return (hasPostOffice ? texts.onlyFor : texts.noPostOffice)(friendName(props.friend));
   };
   const answer = createAnswer();
   const submit = async (event: SubmitEvent): Promise<void> => {
@@ -43,7 +45,7 @@ export const LetterForm = (props: { readonly friend: FriendView }) => {
           rows="4"
           dir="auto"
           value={draft()}
-          placeholder={texts.placeholder(names.shownName(name))}
+          placeholder={texts.placeholder(friendName(props.friend))}
           aria-invalid={excess() > 0}
           aria-describedby="letter-help"
           onInput={({ currentTarget }) => write(currentTarget.value)}

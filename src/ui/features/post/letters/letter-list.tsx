@@ -1,6 +1,7 @@
 /** The beginning of Post: one row for each friend, or an offer to invite one. */
 import { Show } from "solid-js";
 import type { FriendView } from "../../../../nara/view/view.ts";
+import { subjectOf, useFriendName } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Face } from "../../../components/creature/creature.tsx";
@@ -32,7 +33,8 @@ export const LetterList = () => {
 };
 
 const PenFriend = (props: { readonly friend: FriendView }) => {
-  const { client, names, now } = usePage();
+  const { client, now } = usePage();
+  const friendName = useFriendName();
   const texts = useTexts("letters");
   const { timeAgo } = useTexts("common");
   const unread = (): number => (props.friend.isMuted ? 0 : props.friend.unreadLetters);
@@ -48,10 +50,10 @@ const PenFriend = (props: { readonly friend: FriendView }) => {
   };
   return (
     <li>
-      <Link view="letters" subject={props.friend.name} class={unread() > 0 ? "airmail" : ""}>
-        <Face name={props.friend.name} size={44} />
+      <Link view="letters" subject={subjectOf(props.friend)} class={unread() > 0 ? "airmail" : ""}>
+        <Face name={props.friend.name} looks={props.friend} size={44} />
         <p>
-          <b translate="no">{names.shownName(props.friend.name)}</b>{" "}
+          <b translate="no">{friendName(props.friend)}</b>{" "}
           <i dir="auto" classList={{ trouble: whereabouts()?.isRefusal }}>
             {summary()}
           </i>

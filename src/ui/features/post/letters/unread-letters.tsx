@@ -1,6 +1,7 @@
 /** Shows that letters are unread: as a count, on the icon of the app, and as a card on Home. */
 import { createEffect, onCleanup, Show } from "solid-js";
 import type { FriendsView, FriendView } from "../../../../nara/view/view.ts";
+import { hasNamesake, subjectOf, useFriendName } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { NamesIn } from "../../../components/nara-name.tsx";
@@ -36,17 +37,23 @@ export const writerOnCard = ({ all }: FriendsView): FriendView | undefined =>
 
 export const LetterCard = () => {
   const { view } = usePage().client;
+  const friendName = useFriendName();
   const texts = useTexts("letters");
   return (
     <Show when={writerOnCard(view.friends)}>
       {(friend) => (
-        <Link view="letters" subject={friend().name} class="airmail letter-card">
+        <Link view="letters" subject={subjectOf(friend())} class="airmail letter-card">
           <p>
             <b>
-              <NamesIn
-                text={texts.from(friend().name, friend().unreadLetters)}
-                among={[friend().name]}
-              />
+              <Show
+                when={!hasNamesake(view, friend())}
+                fallback={texts.from(friendName(friend()), friend().unreadLetters)}
+              >
+                <NamesIn
+                  text={texts.from(friend().name, friend().unreadLetters)}
+                  among={[friend().name]}
+                />
+              </Show>
             </b>{" "}
             <i>{texts.sealed}</i>
           </p>{" "}

@@ -1,0 +1,100 @@
+/** The album, with one immutable record per souvenir. Pages create souvenirs from what the view shows. */
+import * as v from "valibot";
+import { accept } from "../../base/outcome.ts";
+import { service } from "../../runtime/service.ts";
+import { command } from "../../runtime/service-api.ts";
+import { collection } from "../../user-data/records.ts";
+
+const aura = v.object({ primary: v.string(), secondary: v.string() });
+
+export const souvenirSchema = v.object({
+  /** Unique among all souvenirs. It starts with the kind. */
+  id: v.string(),
+  kind: v.picklist(["postcard", "stamp", "game", "checkpoint"]),
+  /** The nara that it belongs to, as it was then. */
+  nara: v.object({
+    name: v.string(),
+    id: v.string(),
+    aura,
+    personality: v.object({
+      agreeableness: v.number(),
+      sociability: v.number(),
+      chill: v.number(),
+    }),
+  }),
+  atMs: v.number(),
+  /** When a postcard was sent; 0 for other kinds. */
+  sentAtMs: v.number(),
+  /**
+   * The message of a postcard that returned, or that the person has answered; otherwise "".
+   * Earlier versions stored an English text for games and checkpoints.
+   */
+  text: v.string(),
+  /** Only checkpoints have them, except those that earlier versions stored. */
+  figures: v.optional(
+    v.object({ restarts: v.number(), uptimeS: v.number(), firstSeenAtMs: v.number() }),
+  ),
+  marks: v.array(
+    v.object({
+      nara: v.string(),
+      /** Empty strings if it was unknown. */
+      aura,
+      stamp: v.string(),
+      atMs: v.number(),
+      /** "" for all kinds but postcards. */
+      signature: v.string(),
+    }),
+  ),
+});
+export type Souvenir = v.InferOutput<typeof souvenirSchema>;
+
+export const souvenirs = collection("souvenirs", souvenirSchema);
+
+/** The limit is per kind, so that many games never displace a postcard. The oldest are deleted. */
+const maxPerKind = 500;
+
+const newestFirst = (a: Souvenir, b: Souvenir): number => b.atMs - a.atMs || (a.id < b.id ? -1 : 1);
+
+export const createAlbum = () =>
+  service("album", [], (nara) => {
+    const { userData } = nara;
+    const list = (): Souvenir[] => userData.entries(souvenirs).map(([, souvenir]) => souvenir);
+    let revision = 0;
+    userData.watch(souvenirs, (ids) => {
+      revision += ids.length;
+      nara.viewChanged();
+    });
+
+    const addSouvenirs = (found: readonly Souvenir[]) =>
+      userData.update((transaction) => {
+        const knownIds = new Set(userData.ids(souvenirs));
+        const added = new Map(
+          found.filter(({ id }) => !knownIds.has(id)).map((souvenir) => [souvenir.id, souvenir]),
+        );
+        if (added.size === 0) return;
+        const counts = { postcard: 0, stamp: 0, game: 0, checkpoint: 0 };
+        for (const souvenir of [...list(), ...added.values()].sort(newestFirst)) {
+          if (++counts[souvenir.kind] > maxPerKind) transaction.delete(souvenirs, souvenir.id);
+          else if (added.has(souvenir.id)) transaction.set(souvenirs, souvenir.id, souvenir);
+        }
+      });
+
+    return {
+      /** The souvenirs are too large for the view. `revision` changes whenever they do. */
+      views: { album: () => ({ revision, maxPerKind }) },
+      commands: {
+        /** Returns all souvenirs, newest first. */
+        listSouvenirs: command({
+          takes: [],
+          sends: false,
+          run: () => userData.transact(() => accept(list().sort(newestFirst))),
+        }),
+        /** Idempotent: a souvenir whose id is known is ignored. */
+        addSouvenirs: command({
+          takes: [v.array(souvenirSchema)],
+          sends: false,
+          run: addSouvenirs,
+        }),
+      },
+    };
+  });

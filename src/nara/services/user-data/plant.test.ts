@@ -1,0 +1,12 @@
+import { expect, test } from "vitest";
+import { createIdleNara } from "../../testing/idle-nara.ts";
+import { syncSetting } from "../../user-data/records.ts";
+
+test("visits on two devices add up, each day counts once, and they do not turn sync on", async () => {
+  const [phone, laptop] = [createIdleNara(), createIdleNara()];
+  await phone.growPlant([10, 11, 40]);
+  await laptop.growPlant([40, 41]);
+  await phone.runtime.userData.merge([...laptop.runtime.userData.records.values()]);
+  expect(phone.view().plant.steps).toBe(3);
+  expect(phone.runtime.userData.get(syncSetting, "enabled")).toBeUndefined();
+});

@@ -1,0 +1,25 @@
+import { expect, test } from "vitest";
+import { sampleFriend } from "../testing/sample-friends.ts";
+import { sampleNeighbour, sampleView } from "../testing/sample-view.ts";
+import { findFriend, isMutedName, subjectOf } from "./friend-names.ts";
+import { withFriends } from "./with-friends.ts";
+
+const present = { ...sampleNeighbour(0, 0), name: "alice", publicKey: "new+/=" };
+const all = [present, { ...present, publicKey: "old+/=" }].flatMap(
+  (nara) => sampleFriend(nara, []).all,
+);
+const friends = { ...sampleView(0, 0).friends, all, muted: [{ key: "old+/=", name: "alice" }] };
+const view = { friends, neighbours: withFriends([present], friends) };
+
+test("friends who share a name are found by key, and the name finds the one who is here", () => {
+  expect(all.map(subjectOf)).toEqual(["new-_", "old-_"]);
+  const keys = ["old-_", "old+/=", "new-_", "alice", "bob"].map(
+    (subject) => findFriend(view, subject)?.key,
+  );
+  expect(keys).toEqual(["old+/=", "old+/=", "new+/=", "new+/=", undefined]);
+});
+
+test("muting a nara does not mute the one who has its name now", () => {
+  expect(isMutedName(view, "alice")).toBe(false);
+  expect(isMutedName({ friends, neighbours: [] }, "alice")).toBe(true);
+});
