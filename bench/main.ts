@@ -10,6 +10,7 @@ const groups = new Map<string, () => Promise<{ run(options: BenchOptions): Promi
   ["memory", () => import("./memory.ts")],
   ["mesh", () => import("./mesh.ts")],
   ["page", () => import("./page.ts")],
+  ["letters", () => import("./letters.ts")],
   ["attacks", () => import("./attacks.ts")],
   ["beliefs", () => import("./beliefs.ts")],
   ["villages", () => import("./villages.ts")],

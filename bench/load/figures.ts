@@ -1,5 +1,6 @@
 /** Turns the measurements of a load test into its lines and its summary. A KB has 1024 bytes. */
 import { median } from "../report.ts";
+import type { Correspondence } from "./correspondence.ts";
 import type { RealVisitor } from "./real-visitor.ts";
 import type { LoadedServers } from "./servers.ts";
 import type { ReceivedBytes } from "./visitor-socket.ts";
@@ -8,12 +9,13 @@ import type { ReceivedBytes } from "./visitor-socket.ts";
 export interface Crowd {
   readonly all: Pick<RealVisitor, "isOnline">[];
   readonly real: RealVisitor[];
+  readonly correspondence: Correspondence;
 }
 
 /** The lines of the servers' logs that are shown. */
 const maxLogLines = 20;
 
-export function createFigures({ all, real }: Crowd, servers: LoadedServers) {
+export function createFigures({ all, real, correspondence }: Crowd, servers: LoadedServers) {
   const measure = () => ({
     atMs: performance.now(),
     bytes: real.map((one) => totalOf(one.received())),
@@ -48,11 +50,14 @@ export function createFigures({ all, real }: Crowd, servers: LoadedServers) {
       const ofServers = servers
         .usage()
         .map(({ megabytes }, at) => `server ${percents.servers[at]} % ${Math.round(megabytes)} MB`);
+      const { lettersSent, lettersArrived, syncErrors } = correspondence.totals();
       return [
         `${online()} online`,
         `${await servers.villages()} villages`,
         ...(real.length > 0 ? [`a real nara ${kilobytesOf(median(bytes))} KB`] : []),
         `${missing()} MISSING`,
+        `${lettersArrived} of ${lettersSent} letters arrived`,
+        `${syncErrors} sync errors`,
         ...ofServers,
         `visitors' process ${percents.own} %`,
       ].join(", ");
@@ -64,6 +69,7 @@ export function createFigures({ all, real }: Crowd, servers: LoadedServers) {
       laterMinuteKb: spreadOf(real.flatMap((one) => one.laterMinute() ?? [])),
       neighboursOnline: real.map((one) => one.neighboursOnline()),
       falselyMissing: missing(),
+      ...correspondence.totals(),
       restartsOfVisitors: sumOf((one) => one.restarts().ofVisitors),
       restartsOfResidents: sumOf((one) => one.restarts().ofResidents),
       servers: servers.usage().map(({ peakMegabytes }, at) => ({

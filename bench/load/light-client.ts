@@ -1,7 +1,8 @@
 /**
  * A light client connects and reconnects with the code of a real nara. It sends what a real one sends, correctly
  * signed, on the plaza (light-presence.ts) and on the mesh (light-mesh.ts). It verifies nothing, and has no memory of
- * its own (light-village.ts). It plays no games, carries no postcards and does not vote.
+ * its own (light-village.ts). It plays no games, carries no postcards and does not vote. Its sync and its
+ * letters are real (light-user.ts).
  */
 import { connectToServer, socketUrl } from "../../src/adapters/server-connection.ts";
 import type { Ports } from "../../src/nara/base/ports.ts";
@@ -11,6 +12,7 @@ import { createTimers } from "../../src/nara/runtime/timers.ts";
 import { startLightMesh } from "./light-mesh.ts";
 import type { LightNara } from "./light-nara.ts";
 import { startLightPresence } from "./light-presence.ts";
+import { startLightUser } from "./light-user.ts";
 import type { LightVillage } from "./light-village.ts";
 
 export interface LightClientParts extends Pick<Ports, "clock" | "random" | "crypto"> {
@@ -21,7 +23,7 @@ export interface LightClientParts extends Pick<Ports, "clock" | "random" | "cryp
   villageAt(number: number): LightVillage;
 }
 
-export function startLightClient(parts: LightClientParts): { isOnline(): boolean } {
+export async function startLightClient(parts: LightClientParts) {
   const { server, identity, clock } = parts;
   const keyPair = parts.crypto.keyPair(identity.soul.seed);
   const urls = { plazaUrl: socketUrl("mqtt", server), relayUrl: socketUrl("tunnel", server) };
@@ -35,5 +37,8 @@ export function startLightClient(parts: LightClientParts): { isOnline(): boolean
   };
   const plaza = startLightPresence(nara);
   startLightMesh(nara);
-  return { isOnline: () => plaza.state().state === "open" && connection.mesh.trouble() === "" };
+  return {
+    user: await startLightUser(nara, parts.crypto),
+    isOnline: () => plaza.state().state === "open" && connection.mesh.trouble() === "",
+  };
 }

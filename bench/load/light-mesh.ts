@@ -5,7 +5,6 @@
  * |---|---|---|
  * | directory | when the tunnel opens | the relay |
  * | acquaintances | 8 s later, after 30 s more, and then half as often each time | three guides |
- * | post office | at the start, and every five minutes | one guide |
  * | latest events and checkpoints | after 30 s | one guide |
  * | ping | every 30 s | one neighbour |
  * | zine | with the pauses of newspapers | one or two neighbours, half of them guides |
@@ -16,7 +15,6 @@ import type { MeshHandler, MeshResponse } from "../../src/nara/base/mesh-transpo
 import { pick } from "../../src/nara/base/pick.ts";
 import type { Cancel } from "../../src/nara/base/ports.ts";
 import { shuffled } from "../../src/nara/base/shuffled.ts";
-import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { isEvidence } from "../../src/nara/events/social.ts";
 import { encodeSyncEvent, newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
@@ -25,9 +23,7 @@ import { meshUrl } from "../../src/nara/mesh/wire/address.ts";
 import { jsonAnswer, jsonText, notFound, successAnswer } from "../../src/nara/mesh/wire/answers.ts";
 import { nameHeader, signRequest, signResponse } from "../../src/nara/mesh/wire/auth.ts";
 import { type MeshPath, meshRequests } from "../../src/nara/mesh/wire/requests.ts";
-import { namePrefix, onlyInRuntimeMessages } from "../../src/nara/runtime/message.ts";
 import { pingPeriodMs } from "../../src/nara/services/coordinates/next-ping.ts";
-import { collect, mailboxType } from "../../src/nara/services/friends/messages.ts";
 import {
   firstRoundDelayMs,
   receiverCount,
@@ -78,17 +74,6 @@ export function startLightMesh(nara: LightNara): void {
       for (const name of guides().slice(0, 3)) void call(name, "/acquaintances");
       askGuidesAfter(nextMs, Math.min(2 * nextMs, 600_000));
     });
-  };
-  const collectMail = (): void => {
-    const [to = ""] = guides();
-    const draft = {
-      ...{ ...onlyInRuntimeMessages, kind: collect.kind, tsNs: clock.nowNs() },
-      ...{ from: me.name, fromId: me.id, to, toId: namePrefix + to },
-      payload: { mailbox: mailboxType.zero(), done: null },
-    };
-    const unsigned = { ...draft, id: collect.envelope.id(draft), signature: "" };
-    const signature = encodeBase64(me.keyPair.sign(collect.envelope.signedBytes(unsigned)));
-    void call(to, "/mesh/message", collect.envelope.encode({ ...unsigned, signature }));
   };
 
   /** The village remembers the answers, which have the reports of the residents. */
@@ -183,11 +168,9 @@ export function startLightMesh(nara: LightNara): void {
     if (mesh.trouble() !== "") return;
     for (const name of guides()) void findGuide(name);
     askGuidesAfter(8000, 30_000);
-    nara.after(8000, collectMail);
     nara.after(8000, () => void mesh.findOwners?.(anybody().slice(0, 16)));
   });
   nara.after(30_000, () => void recover());
-  nara.every(() => 300_000, collectMail);
   nara.every(
     () => pingPeriodMs,
     () => void ping(),

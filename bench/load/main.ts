@@ -5,6 +5,7 @@ import { createNodeCrypto } from "../../src/adapters/crypto/server-crypto.ts";
 import { createSystemRandom } from "../../src/adapters/random.ts";
 import { errorMessage } from "../../src/nara/base/error-message.ts";
 import { type Identity, mintIdentity } from "../../src/nara/identity/identity.ts";
+import { startCorrespondence } from "./correspondence.ts";
 import { type Crowd, createFigures } from "./figures.ts";
 import { startLightClient } from "./light-client.ts";
 import { createLightVillage, type LightVillage } from "./light-village.ts";
@@ -22,7 +23,7 @@ async function runLoadTest(options: LoadOptions, servers: LoadedServers): Promis
       `${visitors - realNaras} are light clients: they send what real ones send, correctly signed, ` +
       "but verify nothing and discard most of what they receive.",
   );
-  const crowd: Crowd = { all: [], real: [] };
+  const crowd: Crowd = { all: [], real: [], correspondence: startCorrespondence(options) };
   const figures = createFigures(crowd, servers);
   const startMs = performance.now();
   const until = (ms: number) => pause(Math.max(0, startMs + ms - performance.now()));
@@ -88,9 +89,12 @@ async function arrive(
     if (index >= indexOfReal(crowd.real.length)) {
       const visitor = await startRealVisitor(server, sockets);
       for (const list of [crowd.all, crowd.real]) list.push(visitor);
+      crowd.correspondence.add(visitor.user);
     } else {
       const parts = { ...ports, ...sockets, server, villageAt, identity: newIdentity() };
-      crowd.all.push(startLightClient(parts));
+      const client = await startLightClient(parts);
+      crowd.all.push(client);
+      crowd.correspondence.add(client.user);
     }
   }
 }

@@ -9,6 +9,7 @@ export interface LoadOptions {
   readonly servers: number;
   readonly realNaras: number;
   readonly arrivalS: number;
+  readonly lettersPerHour: number;
   /** What happens to the servers, and in which minute. */
   readonly fault: { readonly type: "restart" | "kill"; readonly minute: number } | undefined;
   readonly villageSize: string | undefined;
@@ -26,6 +27,7 @@ Later, naras publish only every four minutes. So a later minute needs a test of 
   --servers K           more than 1: with three NATS nodes and a round-robin proxy; needs nats-server (1)
   --real N              visitors that are real naras (10)
   --arrival SECONDS     time in which all visitors arrive (60, at most half of the duration)
+  --letters N           letters that each visitor writes in an hour, on average (12)
   --restart-at MINUTE   stop all servers then, and start them again
   --kill-at MINUTE      kill one server and one NATS node then; needs --servers 2 or more
   --village-size N|off  for the servers
@@ -38,6 +40,7 @@ const text = { type: "string" } as const;
 const table = {
   ...{ visitors: text, minutes: text, servers: text, real: text, arrival: text, profile: text },
   ...{ "restart-at": text, "kill-at": text, "village-size": text },
+  letters: text,
   help: { type: "boolean" },
 } as const;
 
@@ -66,6 +69,7 @@ export function readLoadOptions(args: string[]): Outcome<LoadOptions | "help"> {
       ...{ visitors, minutes, servers },
       realNaras: readCount("real", 0, visitors, Math.min(10, visitors)),
       arrivalS: read("arrival", 0, 60 * minutes, Math.min(60, 30 * minutes)),
+      lettersPerHour: read("letters", 0, 3600, 12),
       fault: type && { type, minute: read(`${type}-at`, 0, minutes) },
       villageSize: values["village-size"],
       profileFolder: values.profile,

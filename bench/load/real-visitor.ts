@@ -1,8 +1,11 @@
 /** A real nara of the library, and what is measured at it. */
 import { createNara } from "../../src/index.ts";
+import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
+import type { LoadUser } from "./correspondence.ts";
 import type { ReceivedBytes, VisitorSockets } from "./visitor-socket.ts";
 
 export interface RealVisitor extends Pick<VisitorSockets, "received"> {
+  readonly user: LoadUser;
   isOnline(): boolean;
   /** Undefined until these minutes are over. */
   firstThreeMinutes(): ReceivedBytes | undefined;
@@ -23,7 +26,7 @@ export async function startRealVisitor(
   { WebSocket, received }: VisitorSockets,
 ): Promise<RealVisitor> {
   globalThis.WebSocket = WebSocket;
-  const nara = await createNara({ server });
+  const nara = await createNara({ server, device: createMemoryDevice() });
   const missing = new Set<string>();
   let first: { readonly bytes: ReceivedBytes; readonly endMs: number } | undefined;
   setTimeout(() => {
@@ -43,6 +46,11 @@ export async function startRealVisitor(
       .reduce((sum, { restarts }) => sum + restarts, 0);
 
   return {
+    user: {
+      publicKey: nara.view().me.publicKey,
+      commands: nara,
+      syncState: () => nara.view().sync.state,
+    },
     received,
     missing,
     isOnline() {

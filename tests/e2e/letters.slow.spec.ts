@@ -1,7 +1,7 @@
 /** Two friends write to each other, and the page shows where each letter is. */
 import { type Browser, expect, type Page, test } from "@playwright/test";
-import type { CommandInputs, CommandName, CommandResults } from "../../src/worker/protocol.ts";
 import { complaintsOf } from "./support/axe.ts";
+import { ask, exposeWorkerPort } from "./support/commands.ts";
 import { navigateTo, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
@@ -15,35 +15,14 @@ test.afterEach(() => server.stop());
 /** A phone whose page keeps its port to the worker, and the number on the icon of the app. */
 async function newPhone(browser: Browser): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 } });
+  await exposeWorkerPort(context);
   await context.addInitScript(() => {
-    const post = MessagePort.prototype.postMessage;
-    MessagePort.prototype.postMessage = function (...args: unknown[]) {
-      if (Object(args[0]).type === "hello") Object.assign(window, { workerPort: this });
-      Reflect.apply(post, this, args);
-    };
     navigator.setAppBadge = async (count) => {
       document.documentElement.dataset.badge = String(count);
     };
   });
   return context.newPage();
 }
-
-/** Gives a command for which other tests use the page. */
-const ask = <Name extends CommandName>(page: Page, name: Name, input: CommandInputs[Name]) =>
-  page.evaluate(
-    (call) =>
-      new Promise((resolve, reject) => {
-        const port: MessagePort = Reflect.get(window, "workerPort");
-        const id = Date.now();
-        port.addEventListener("message", ({ data }) => {
-          if (data.id !== id) return;
-          if (data.result.ok) resolve(data.result.value);
-          else reject(new Error(data.result.refusal));
-        });
-        port.postMessage({ type: "command", id, ...JSON.parse(call) });
-      }),
-    JSON.stringify({ name, input }),
-  ) as Promise<CommandResults[Name]>;
 
 test("a letter reaches a friend, and its draft survives a failed save", { tag: "@core" }, async ({
   browser,

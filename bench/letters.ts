@@ -1,0 +1,155 @@
+/** Measures how fast a letter travels between two open pages, and whether stored letters slow down saving. */
+
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import type { Browser, Page } from "@playwright/test";
+import {
+  messageRecordId,
+  messageStates,
+  messages,
+} from "../src/nara/services/friends/conversations.ts";
+import { createRecord, recordKey } from "../src/nara/user-data/records.ts";
+import { addressOf } from "../src/shared/addresses.ts";
+import { ask, exposeWorkerPort } from "../tests/e2e/support/commands.ts";
+import { visitAfterBirth } from "../tests/e2e/support/nara-page.ts";
+import { startBuiltServer } from "./built-server.ts";
+import { withChromium } from "./chromium.ts";
+import type { BenchOptions } from "./options.ts";
+import { median, printMeasurement } from "./report.ts";
+
+const sizes = { full: { samples: 21, stored: 10_000 }, small: { samples: 3, stored: 500 } };
+const fewStored = 10;
+const maxLatencyMs = 300;
+/** The cost should be constant. The margin is for noise. */
+const maxSaveRatio = 1.5;
+/** Lets the receipt and the sync of one letter finish before the next sample. */
+const settleMs = 700;
+
+export async function run({ isSmall }: BenchOptions): Promise<void> {
+  const { samples, stored } = isSmall ? sizes.small : sizes.full;
+  const folder = mkdtempSync(join(tmpdir(), "nara-letters-"));
+  const server = await startBuiltServer(["--data-dir", folder]);
+  try {
+    await withChromium(async (browser) => {
+      await reportLatency(await openFriends(browser, server.url), samples);
+      for (const context of browser.contexts()) await context.close();
+      const few = await openFriends(browser, server.url);
+      const many = await openFriends(browser, server.url);
+      await storeLetters(few, fewStored);
+      await storeLetters(many, stored);
+      await reportSaving(few, many, samples, stored);
+    });
+  } finally {
+    await server.stop();
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** Opens two new naras that are friends, each showing their conversation. */
+async function openFriends(browser: Browser, url: string) {
+  const open = async () => {
+    const context = await browser.newContext({ reducedMotion: "reduce", serviceWorkers: "block" });
+    await exposeWorkerPort(context);
+    const page = await context.newPage();
+    await visitAfterBirth(page, url);
+    const { code, from } = await ask(page, "invite", []);
+    return { page, code, key: from.key };
+  };
+  const [writer, reader] = [await open(), await open()];
+  await ask(writer.page, "acceptInvitation", [reader.code]);
+  await writer.page.goto(url + addressOf("letters", reader.key));
+  await reader.page.goto(url + addressOf("letters", writer.key));
+  for (const { page } of [writer, reader]) await page.getByLabel("Your letter").waitFor();
+  return { writer, reader };
+}
+type Friends = Awaited<ReturnType<typeof openFriends>>;
+
+async function reportLatency(friends: Friends, samples: number): Promise<void> {
+  const times = [];
+  for (let index = 0; index < samples; index++) times.push(await sendLetter(friends, index));
+  const arrivalsMs = times.map(({ arrivedMs }) => arrivedMs);
+  const figure = median(arrivalsMs);
+  const baseline = median(times.map(({ savedMs }) => savedMs));
+  printMeasurement({
+    name: `from the click to the friend's page (slowest ${Math.round(Math.max(...arrivalsMs))} ms)`,
+    figure,
+    unit: "ms",
+    baseline,
+    ratio: figure / baseline,
+    budget: `≤ ${maxLatencyMs} ms`,
+    isWithinBudget: figure <= maxLatencyMs,
+  });
+}
+
+/** The samples alternate, so that changes in the machine's load affect both sides equally. */
+async function reportSaving(few: Friends, many: Friends, samples: number, stored: number) {
+  const [fewMs, manyMs]: [number[], number[]] = [[], []];
+  for (let index = 0; index < samples; index++) {
+    fewMs.push((await sendLetter(few, index)).savedMs);
+    manyMs.push((await sendLetter(many, index)).savedMs);
+  }
+  const [figure, baseline] = [median(manyMs), median(fewMs)];
+  printMeasurement({
+    name: `saving and showing a letter with ${stored} stored`,
+    figure,
+    unit: "ms",
+    baseline,
+    ratio: figure / baseline,
+    budget: `≤ ${maxSaveRatio}× with ${fewStored} stored`,
+    isWithinBudget: figure <= maxSaveRatio * baseline,
+  });
+}
+
+/** Imports delivered letters into the writer's nara, and waits until they are synced. */
+async function storeLetters({ writer, reader }: Friends, count: number): Promise<void> {
+  const atMs = Date.now();
+  const records = Array.from({ length: count }, (_, sequence) => {
+    const id = messageRecordId(reader.key, sequence.toString(16).padStart(32, "0"));
+    const content = { type: "letter", text: "The worm wants a rematch. ".repeat(4).trim() };
+    return [
+      createRecord(recordKey(messages, id), { sequence, atMs, isMine: true, content }, atMs),
+      createRecord(recordKey(messageStates, id), "delivered", atMs),
+    ];
+  }).flat();
+  await ask(writer.page, "importUserData", [JSON.stringify({ owner: writer.key, records })]);
+  const { length } = await ask(writer.page, "latestLetters", [reader.key, count]);
+  if (length !== count) throw new Error(`only ${length} of ${count} letters were stored`);
+  await ask(writer.page, "syncNow", []);
+}
+
+/** The times from the click until the letter is in the writer's and in the reader's conversation. */
+async function sendLetter({ writer, reader }: Friends, index: number) {
+  const text = `Letter number ${index}.`;
+  await writer.page.getByLabel("Your letter").fill(text);
+  await pause(settleMs);
+  const [saved, arrived] = [await watchFor(writer.page, text), await watchFor(reader.page, text)];
+  const clickedAtMs = await writer.page
+    .getByRole("button", { name: "Send letter" })
+    .evaluate((button: HTMLElement) => {
+      const nowMs = performance.timeOrigin + performance.now();
+      button.click();
+      return nowMs;
+    });
+  return { savedMs: (await saved()) - clickedAtMs, arrivedMs: (await arrived()) - clickedAtMs };
+}
+
+/** The page takes the time itself, because Playwright's polling would add to it. */
+async function watchFor(page: Page, text: string): Promise<() => Promise<number>> {
+  const watcher = await page.getByRole("dialog").evaluateHandle(
+    (dialog, wanted) => ({
+      appearedAtMs: new Promise<number>((resolve, reject) => {
+        setTimeout(() => reject(new Error(`"${wanted}" has not appeared`)), 60_000);
+        new MutationObserver((_, observer) => {
+          const letters = [...dialog.querySelectorAll("li")];
+          if (!letters.some((letter) => letter.textContent.includes(wanted))) return;
+          observer.disconnect();
+          resolve(performance.timeOrigin + performance.now());
+        }).observe(dialog, { subtree: true, childList: true, characterData: true });
+      }),
+    }),
+    text,
+  );
+  return () => watcher.evaluate(({ appearedAtMs }) => appearedAtMs);
+}

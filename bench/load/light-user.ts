@@ -1,0 +1,63 @@
+/**
+ * The user data, sync, mail and notifications of a light client. These are the real services, so the
+ * server gets the same API requests as from a page. Only the runtime around them is left out.
+ */
+import type { Crypto } from "../../src/nara/base/ports.ts";
+import { alwaysEnglish as texts } from "../../src/nara/base/texts.ts";
+import { createTextCipher, createVault } from "../../src/nara/identity/seal.ts";
+import { createAirmail } from "../../src/nara/runtime/airmail.ts";
+import { createLogger } from "../../src/nara/runtime/log.ts";
+import type { ServiceContext } from "../../src/nara/runtime/service.ts";
+import { asMethods, checkedCommands } from "../../src/nara/runtime/service-api.ts";
+import { createFriends } from "../../src/nara/services/friends/friends.ts";
+import { createNotifications } from "../../src/nara/services/notifications/notifications.ts";
+import { createSync } from "../../src/nara/services/user-data/sync.ts";
+import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
+import { createUserData } from "../../src/nara/user-data/user-data.ts";
+import type { LoadUser } from "./correspondence.ts";
+import type { LightNara } from "./light-nara.ts";
+
+export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<LoadUser> {
+  const { me, clock, random, server, after, every } = nara;
+  const { publicKey, personality, soul } = me;
+  const log = createLogger(({ text }) => console.error(text), me.name);
+  const device = createMemoryDevice();
+  const neighbour = (name: string) => nara.village().neighbours.get(name);
+  const members = {
+    me,
+    personality,
+    clock,
+    random,
+    server,
+    after,
+    every,
+    log,
+    texts,
+    userData: createUserData({ device, publicKey, clock, texts, warn: log.warn }),
+    airmail: createAirmail(me.keyPair, createVault(soul.seed, random), crypto),
+    neighbours: () => [],
+    answer() {},
+    countDrop: log.warn,
+    viewChanged() {},
+  } satisfies Partial<ServiceContext>;
+  // The services use the ledger only to tell whether a friend is in this village.
+  const context = {
+    ...members,
+    keyring: { keyOf: (name: string) => neighbour(name)?.publicKey },
+    lives: { lifeOf: () => ({ online: "ONLINE" }) },
+  } as unknown as ServiceContext;
+
+  const sync = createSync(createTextCipher(soul.seed, "nara:sync:v1", random));
+  const friends = createFriends({
+    sync,
+    isReadOnly: () => false,
+    looks: () => ({ nickname: "", aura: { primary: "#336699", secondary: "#996633" } }),
+  });
+  const running = [sync, friends, createNotifications()].map((service) => service.setup(context));
+  for (const service of running) await service.start?.();
+  return {
+    publicKey,
+    commands: asMethods(checkedCommands(running, texts, () => false)) as LoadUser["commands"],
+    syncState: () => sync.running.views.sync().state,
+  };
+}
