@@ -14,6 +14,7 @@ import type { Identity } from "../nara/identity/identity.ts";
 import type { MemoryProfile } from "../nara/identity/memory-mode.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
 import { createApi } from "./api/api.ts";
+import { openPushNotifier } from "./api/push-notifier.ts";
 import type { ServerContext } from "./base/context.ts";
 import { createWarn } from "./base/log.ts";
 import { createMetrics } from "./base/metrics.ts";
@@ -42,7 +43,6 @@ import { openEmbeddedNaras } from "./residents/embedded-naras.ts";
 import { createHeapGuard, watchHeap } from "./residents/heap-guard.ts";
 import type { OwnResidents } from "./residents/own-residents.ts";
 import { prepareResidents } from "./residents/own-residents.ts";
-import { openPushNotifier } from "./residents/push-notifier.ts";
 import { chooseResidents } from "./residents/resident-souls.ts";
 import type { Resident } from "./residents/residents.ts";
 import { startWebsiteResidents, websiteMemory } from "./residents/website-residents.ts";
@@ -156,6 +156,7 @@ async function startParts(
       resolve: resolveHost,
     });
   const notifier = sendPush && (await openPushNotifier({ ...shared, publicUrl, send: sendPush }));
+  atStop(() => notifier?.stop());
   const pats = openPatCounter(shared);
   const earlier = readEarlierFiles(souls.file, log);
   const embeddedNaras = await openEmbeddedNaras({ store, bus, homes }, earlier.looks);
@@ -166,6 +167,8 @@ async function startParts(
     villageOf: homes.homeOf,
     lookUp: embeddedNaras.lookUp,
     takePats: pats.take,
+    notify: notifier?.notify,
+    extraHandlers: notifier?.handlers,
   });
   atStop(api.stop);
   const residents: OwnResidents = must(

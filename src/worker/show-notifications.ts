@@ -1,23 +1,33 @@
 /** The part of the service worker that shows what the server has pushed, and opens it after a tap. */
+
+import { createSystemClock } from "../adapters/clock.ts";
 import { notifications as en } from "../locales/en/notifications.ts";
 import { notifications as es } from "../locales/es/notifications.ts";
 import { firstLanguageIn } from "../locales/language-tags.ts";
 import type { Language } from "../locales/languages.ts";
+import { alwaysEnglish } from "../nara/base/texts.ts";
+import { isMuted, listFriends } from "../nara/services/friends/contacts.ts";
+import { indexConversations } from "../nara/services/friends/conversations.ts";
+import { createUserData } from "../nara/user-data/user-data.ts";
 import { addressOf } from "../shared/addresses.ts";
 import type { PushPayload } from "../shared/push.ts";
+import { createIndexedDbValues, type Database } from "./key-values.ts";
+import { ownWorker } from "./worker-names.ts";
 
 const textsIn = { en, es } satisfies Record<Language, typeof en>;
 
 export function showNotifications(worker: ServiceWorkerGlobalScope): void {
   const { clients, registration } = worker;
+  const database = createIndexedDbValues(ownWorker);
 
   const openPages = async (): Promise<readonly WindowClient[]> =>
     (await clients.matchAll({ type: "window" })).filter((page) => page.frameType === "top-level");
 
   const show = async (payload: PushPayload): Promise<void> => {
     if ((await openPages()).some((page) => page.focused)) return;
-    const { notice, from, language } = payload;
-    const { name } = from;
+    const { notice, from, toKey, language } = payload;
+    const friends = await readFriends(database, toKey);
+    const name = friends.find(({ key }) => key === from.key)?.nickname || from.name;
     const lang = firstLanguageIn(textsIn, [language]);
     const { titles, bodies } = textsIn[lang];
     const icon = "install/icon-192.png";
@@ -27,7 +37,17 @@ export function showNotifications(worker: ServiceWorkerGlobalScope): void {
       icon,
       data: payload,
     });
-    if (notice === "letter") await navigator.setAppBadge?.();
+    if (notice !== "letter") return;
+    // A notification stands for a letter that the nara has not fetched, unless its sender has unread ones.
+    const unfetched = (await registration.getNotifications())
+      .map(({ data }): PushPayload => data)
+      .filter(
+        (shown) =>
+          shown.notice === "letter" && !friends.find(({ key }) => key === shown.from.key)?.unread,
+      );
+    await navigator.setAppBadge?.(
+      friends.reduce((sum, { unread }) => sum + unread, unfetched.length),
+    );
   };
 
   const open = async (payload: PushPayload): Promise<void> => {
@@ -46,6 +66,31 @@ export function showNotifications(worker: ServiceWorkerGlobalScope): void {
     event.notification.close();
     event.waitUntil(open(event.notification.data));
   });
+}
+
+/** The unmuted friends, each with its number of unread letters. Empty if the database cannot be read. */
+async function readFriends(database: Database, publicKey: string) {
+  const userData = createUserData({
+    publicKey,
+    device: {
+      list: async (prefix) =>
+        (await database.list(prefix)).map(([key, value]) => [key, String(value)] as const),
+      write: () => Promise.reject(new Error("the service worker only reads user data")),
+    },
+    clock: createSystemClock(),
+    texts: alwaysEnglish,
+    warn() {},
+  });
+  const conversations = indexConversations(userData);
+  if (!(await userData.load()).ok) return [];
+  return listFriends(userData)
+    .filter(({ card }) => !isMuted(userData, card.key))
+    .map(({ card }) => ({
+      ...card,
+      unread: [...conversations.with(card.key).unread].filter(
+        ({ content }) => content.type === "letter",
+      ).length,
+    }));
 }
 
 const pathOf = ({ notice, from }: PushPayload): string =>

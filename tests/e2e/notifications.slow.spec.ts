@@ -2,12 +2,20 @@
 import { chromium, expect, type Page, test } from "@playwright/test";
 import { createNara } from "../../src/index.ts";
 import { startPushService } from "../support/push-service.ts";
-import { visitAfterBirth } from "./support/nara-page.ts";
+import { ask, exposeWorkerPort } from "./support/commands.ts";
+import { visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer } from "./support/server.ts";
 
 declare const registration: ServiceWorkerRegistration;
 
 const offerOn = (page: Page) => page.getByRole("button", { name: "Yes, notify me" });
+
+/** Playwright gives every page the focus, so losing it has to be simulated. */
+const setFocus = (page: Page, hasFocus: boolean) =>
+  page.evaluate((focused) => {
+    document.hasFocus = () => focused;
+    window.dispatchEvent(new Event(focused ? "focus" : "blur"));
+  }, hasFocus);
 
 test("a person turns notifications on, leaves, and hears of a letter", async ({
   launchOptions,
@@ -24,10 +32,24 @@ test("a person turns notifications on, leaves, and hears of a letter", async ({
   });
   try {
     friend.start();
+    await friend.setPreferences({ nickname: "Mochi" });
+    await exposeWorkerPort(browser);
     await browser.addInitScript((subscription) => {
       if (!("PushManager" in window)) return;
-      PushManager.prototype.subscribe = async () =>
-        ({ toJSON: (): PushSubscriptionJSON => subscription }) as PushSubscription;
+      // Like a browser, it returns the same subscription until the page unsubscribes.
+      const current = async () => {
+        const generation = Number(localStorage.getItem("push generation"));
+        const endpoint = `${subscription.endpoint}/${generation}`;
+        return {
+          endpoint,
+          toJSON: (): PushSubscriptionJSON => ({ ...subscription, endpoint }),
+          async unsubscribe() {
+            localStorage.setItem("push generation", String(generation + 1));
+            return true;
+          },
+        } as PushSubscription;
+      };
+      PushManager.prototype.subscribe = PushManager.prototype.getSubscription = current;
     }, service.subscription);
     const page = await browser.newPage();
     await visitAfterBirth(page, server.url);
@@ -52,9 +74,29 @@ test("a person turns notifications on, leaves, and hears of a letter", async ({
 
     const key = friend.view().friends.all[0]?.key ?? "";
     const lastLetter = () => friend.view().friends.all[0]?.lastLetter?.state;
+    // Another tab that loses the focus does not override this one.
+    const otherTab = await browser.newPage();
+    await visit(otherTab, server.url);
+    await setFocus(otherTab, false);
+    await otherTab.close();
+    await ask(page, "syncNow", []);
     await friend.writeLetter(key, "Are you there?");
     await expect.poll(lastLetter).toBe("delivered");
     expect(service.received).toEqual([]);
+
+    // A visible window without the focus counts as away. Its subscription turns out to be gone.
+    service.answer.status = 410;
+    await setFocus(page, false);
+    await ask(page, "syncNow", []);
+    await friend.writeLetter(key, "Still there?");
+    await expect.poll(() => service.received).toHaveLength(1);
+    await expect.poll(lastLetter).toBe("delivered");
+    service.answer.status = 201;
+    const generation = () => page.evaluate(() => localStorage.getItem("push generation"));
+    const goneGeneration = await generation();
+    await setFocus(page, true);
+    await expect.poll(generation).not.toBe(goneGeneration);
+    await ask(page, "syncNow", []);
 
     const devTools = await browser.newCDPSession(page);
     const registered = new Promise<string>((resolve) =>
@@ -72,15 +114,16 @@ test("a person turns notifications on, leaves, and hears of a letter", async ({
       });
     await page.goto("about:blank");
     await friend.writeLetter(key, "The worm wants a rematch.");
-    await expect.poll(() => service.received).toHaveLength(1);
-    const pushed = service.received[0]?.text ?? "";
+    await expect.poll(() => service.received).toHaveLength(2);
+    expect(service.received[1]?.path).not.toBe(service.received[0]?.path);
+    const pushed = service.received[1]?.text ?? "";
     expect(pushed).not.toContain("worm");
 
     await push(pushed);
     const [worker] = browser.serviceWorkers();
     const titles = () =>
       worker?.evaluate(async () => (await registration.getNotifications()).map((one) => one.title));
-    await expect.poll(titles).toEqual([`A letter from ${friend.name}`]);
+    await expect.poll(titles).toEqual(["A letter from Mochi"]);
 
     // A test cannot tap a notification, so it sends the event.
     const shown = await worker?.evaluateHandle(() => registration.getNotifications());
@@ -90,7 +133,9 @@ test("a person turns notifications on, leaves, and hears of a letter", async ({
     await shown?.evaluate(([notification]) => {
       if (notification) dispatchEvent(new NotificationEvent("notificationclick", { notification }));
     });
-    await expect(page).toHaveURL(`${server.url}/letters/${friend.name}`);
+    await expect(page).toHaveURL(
+      `${server.url}/letters/${encodeURIComponent(friend.view().me.publicKey)}`,
+    );
     await page.goto(`${server.url}/settings`);
     await expect(toggle).not.toBeChecked();
   } finally {

@@ -2,19 +2,20 @@
 import { createPublicKey, verify } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
 import { createSystemClock } from "../../src/adapters/clock.ts";
+import { createNara } from "../../src/index.ts";
+import { msOf } from "../../src/nara/base/nanoseconds.ts";
+import { openWebPushClient } from "../../src/server/api/web-push-client.ts";
 import { createMetrics } from "../../src/server/base/metrics.ts";
 import { watchBlocklist } from "../../src/server/entry/blocklist.ts";
 import { createSources } from "../../src/server/entry/sources.ts";
 import { createOpenInternet } from "../../src/server/relay/open-internet.ts";
 import { createPushEgress } from "../../src/server/relay/push-egress.ts";
-import { openPushNotifier } from "../../src/server/residents/push-notifier.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
-import type { PushWish } from "../../src/shared/push.ts";
 import { createNetwork } from "../support/network.ts";
-import { startPostNetwork } from "../support/post-network.ts";
 import { startPushService } from "../support/push-service.ts";
+import { serverForTest } from "./support/fixtures.ts";
 
-const person = (name: string) => ({ name, key: `key-of-${name}` });
+const payload = { notice: "letter", from: { name: "ben" }, toKey: "ana", language: "es" } as const;
 
 async function start({ isListed = true, addresses = ["127.0.0.1"] } = {}) {
   const service = await startPushService();
@@ -33,22 +34,20 @@ async function start({ isListed = true, addresses = ["127.0.0.1"] } = {}) {
     openInternet: createOpenInternet({ nowMs: () => 0, publicHosts: [], resolve }),
   });
   const store = createMemoryStore(clock);
-  const parts = { clock, metrics, store, send, publicUrl: ["https://nara.example"] };
-  const notifier = await openPushNotifier(parts);
-  const { subscription } = service;
-  const pushOf = (wish: Partial<PushWish> = {}): string =>
-    JSON.stringify({ subscription, quietHours: null, timeZone: "UTC", language: "es", ...wish });
-  const notify = (from = "ben", push = pushOf()) =>
-    notifier.notify({ to: person("ana"), from: person(from), notice: "letter", push });
-  return { ...service, ...parts, parts, notifier, pushOf, notify };
+  const parts = { clock, store, send, publicUrl: ["https://nara.example"] };
+  const client = await openWebPushClient(parts);
+  const push = (endpoint = service.subscription.endpoint) => {
+    const subscription = { ...service.subscription, endpoint };
+    const target = { subscription, quietHours: null, timeZone: "UTC", language: "es" };
+    return client.push(target, payload, msOf(clock.nowNs()));
+  };
+  return { ...service, clock, parts, client, push };
 }
 
 test("the browser can decrypt who has written, and the push service can verify the server", async () => {
-  const { notify, received, notifier, host } = await start();
-  await notify();
-  expect(received.map(({ text }) => JSON.parse(text))).toEqual([
-    { notice: "letter", from: person("ben"), toKey: "key-of-ana", language: "es" },
-  ]);
+  const { push, received, client, host } = await start();
+  await push();
+  expect(received.map(({ text }) => JSON.parse(text))).toEqual([payload]);
   const [, head, claims = "", signature = ""] =
     /^vapid t=(.+)\.(.+)\.(.+), k=/.exec(received[0]?.headers.authorization ?? "") ?? [];
   const bytesOf = (text: string) => Buffer.from(text, "base64url");
@@ -57,7 +56,7 @@ test("the browser can decrypt who has written, and the push service can verify t
     sub: "https://nara.example",
   });
   const [x = "", y = ""] = [1, 33].map((at) =>
-    bytesOf(notifier.publicKey).toString("base64url", at, at + 32),
+    bytesOf(client.publicKey).toString("base64url", at, at + 32),
   );
   const key = createPublicKey({ format: "jwk", key: { kty: "EC", crv: "P-256", x, y } });
   const signed = Buffer.from(`${head}.${claims}`);
@@ -67,33 +66,10 @@ test("the browser can decrypt who has written, and the push service can verify t
 });
 
 test("a server keeps its keys in its store", async () => {
-  const { parts, notifier, clock } = await start();
-  expect((await openPushNotifier(parts)).publicKey).toBe(notifier.publicKey);
-  const other = await openPushNotifier({ ...parts, store: createMemoryStore(clock) });
-  expect(other.publicKey).not.toBe(notifier.publicKey);
-});
-
-test("each friend causes at most one notification an hour", async () => {
-  const { notify, received, clock } = await start();
-  await Promise.all([notify("ben"), notify("ben"), notify("cleo")]);
-  await clock.pass({ minutes: 59 });
-  await notify("ben");
-  expect(received).toHaveLength(2);
-  await clock.pass({ minutes: 2 });
-  await notify("ben");
-  expect(received).toHaveLength(3);
-});
-
-test("nothing is sent in the quiet hours of the person's time zone, or kept until they begin", async () => {
-  const { notify, pushOf, received, clock } = await start();
-  const inTokyo = Number(clock.nowNs() / 60_000_000_000n) + 9 * 60;
-  const quietHours = { fromMinute: (inTokyo - 10) % 1440, toMinute: (inTokyo + 10) % 1440 };
-  const push = pushOf({ quietHours, timeZone: "Asia/Tokyo" });
-  await notify("ben", push);
-  expect(received).toEqual([]);
-  await clock.pass({ minutes: 10 });
-  await notify("ben", push);
-  expect(received.map(({ headers }) => Number(headers.ttl))).toEqual([(1440 - 20) * 60]);
+  const { parts, client, clock } = await start();
+  expect((await openWebPushClient(parts)).publicKey).toBe(client.publicKey);
+  const other = await openWebPushClient({ ...parts, store: createMemoryStore(clock) });
+  expect(other.publicKey).not.toBe(client.publicKey);
 });
 
 test.each([
@@ -104,59 +80,50 @@ test.each([
   ["http://push.example:443/", ["8.8.8.8"]],
   ["https://push.example:25/", ["8.8.8.8"]],
 ])("without the operator's list, %s at %j is not called", async (url, addresses) => {
-  const { notify, pushOf, subscription, host, received, metrics } = await start({
-    isListed: false,
-    addresses,
+  const { push, host, received } = await start({ isListed: false, addresses });
+  expect(await push(url.replace("HOST", host))).toEqual({
+    type: "rejected",
+    reason: "a forbidden address",
   });
-  const endpoint = url.replace("HOST", host);
-  await notify("ben", pushOf({ subscription: { ...subscription, endpoint } }));
   expect(received).toEqual([]);
-  expect(metrics.text({})).toContain("push: a forbidden address");
 });
 
-test.each([
-  [404, "dead"],
-  [410, "dead"],
-  [307, undefined],
-  [503, undefined],
-])("after the status %i there is no second request, and the endpoint is %s", async (status, is) => {
-  const { notify, answer, received } = await start();
-  answer.status = status;
-  expect(await notify()).toBe(is);
+test("redirects are not followed, and Retry-After and network errors are reported", async () => {
+  const { push, answer, received, clock, stop } = await start();
+  answer.status = 307;
+  expect(await push()).toMatchObject({ type: "rejected" });
   expect(received).toHaveLength(1);
+  answer.status = 429;
+  expect(await push()).toMatchObject({ type: "transient", retryAtMs: msOf(clock.nowNs()) + 1000 });
+  stop();
+  expect(await push()).toEqual({ type: "transient", reason: "unreachable" });
 });
 
-test("a subscription that can never work is dead", async () => {
-  const { notify, pushOf, subscription } = await start();
-  const quietHours = { fromMinute: 0, toMinute: 1 };
-  for (const push of [
-    "{",
-    pushOf({ quietHours, timeZone: "Moon/Base" }),
-    pushOf({ subscription: { ...subscription, keys: { p256dh: "x", auth: "y" } } }),
-  ])
-    expect(await notify("ben", push)).toBe("dead");
-});
-
-test("the post office notifies nobody who looks at the page, and forgets a dead endpoint", async () => {
-  const notices: string[] = [];
-  const { open, close, done } = await startPostNetwork({
-    notifier: {
-      publicKey: "key",
-      async notify({ notice }) {
-        notices.push(notice);
-        return "dead";
-      },
-    },
-  });
-  const [ana, ben] = [await open("ana"), await open("ben")];
-  const write = () => done(ben.writeLetter(ana.runtime.me.publicKey, "Hello!"), 10);
-  await done(ana.setPush("endpoint"));
-  await done(ana.setInFront(true));
-  await done(ben.acceptInvitation((await done(ana.invite())).code));
-  await write();
-  expect(notices).toEqual([]);
-  await close(ana);
-  await write();
-  await write();
-  expect(notices).toEqual(["letter"]);
+test("the server logs a 502 without the endpoint, and notifies of the next letter", async () => {
+  const { host, subscription, answer, received } = await start();
+  const server = await serverForTest(`--allow-egress ${host}`);
+  const [ana, ben] = [
+    await createNara({ server: server.url }),
+    await createNara({ server: server.url }),
+  ];
+  for (const nara of [ana, ben]) {
+    onTestFinished(nara.stop);
+    nara.start();
+    await expect.poll(() => nara.view().notifications.serverKey).toBeDefined();
+  }
+  const invitation = await ben.invite();
+  if (!invitation.ok) throw new Error(invitation.refusal);
+  await ana.subscribePush({ subscription, timeZone: "UTC", language: "es" });
+  await ana.acceptInvitation(invitation.value.code);
+  await expect.poll(() => ben.view().friends.all).toHaveLength(1);
+  const toKey = ana.view().me.publicKey;
+  answer.status = 502;
+  await ben.writeLetter(toKey, "Hello!");
+  await expect.poll(server.stderr).toContain(`${host} failed (status 502); retrying`);
+  answer.status = 201;
+  await ben.writeLetter(toKey, "Hello again!");
+  await expect.poll(() => received.length).toBeGreaterThan(1);
+  const from = { name: ben.name, key: ben.view().me.publicKey };
+  expect(JSON.parse(received[1]?.text ?? "")).toEqual({ ...payload, from, toKey });
+  expect(server.stderr()).not.toContain(new URL(subscription.endpoint).pathname);
 });

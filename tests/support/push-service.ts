@@ -29,11 +29,19 @@ export async function startPushService() {
     return padded.subarray(0, padded.lastIndexOf(2)).toString();
   };
 
-  const received: { readonly headers: IncomingHttpHeaders; readonly text: string }[] = [];
+  const received: {
+    readonly headers: IncomingHttpHeaders;
+    readonly text: string;
+    readonly path: string | undefined;
+  }[] = [];
   const answer = { status: 201 };
   const server = createServer(async (request, response) => {
-    received.push({ headers: request.headers, text: decrypt(await buffer(request)) });
-    response.writeHead(answer.status, { location: "/elsewhere" }).end();
+    received.push({
+      path: request.url,
+      headers: request.headers,
+      text: decrypt(await buffer(request)),
+    });
+    response.writeHead(answer.status, { location: "/elsewhere", "retry-after": "1" }).end();
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   const host = `127.0.0.1:${(server.address() as AddressInfo).port}`;

@@ -26,6 +26,8 @@ export interface UnseenMail {
   /** Ticket holders have no key here. They could be Sybil identities, so they all count as one sender. */
   readonly from: { readonly name: string; readonly key?: string };
   readonly notice: Notice;
+  /** The rate limit of the sender's client IP. */
+  readonly mayRequest: Caller["mayRequest"];
   /** The push subscription that version 0.2 stored in the mailbox, until its owner updates that. It is unvalidated. */
   readonly legacyPush?: string | undefined;
 }
@@ -168,7 +170,7 @@ export function createMailHandlers(
 
 /** Returns undefined if the mail must not cause a push notification. */
 function toUnseenMail(
-  { name, key }: Correspondent,
+  { name, key, mayRequest }: Caller,
   { to, notice }: OutgoingMail,
   { name: recipient, mailbox }: StoredMailbox,
 ): UnseenMail | undefined {
@@ -178,6 +180,7 @@ function toUnseenMail(
     to: { key: to, name: recipient },
     from: isFriend ? { name, key } : { name },
     notice: isFriend ? notice : "accepted",
+    mayRequest,
     legacyPush: mailbox.push || undefined,
   };
 }

@@ -50,6 +50,8 @@ export const limits = {
     mail: { entries: 5000, bytes: 32 * mb },
     /** Segments of synced copies. */
     segments: { entries: 1000, bytes: 48 * mb },
+    /** Users with push subscriptions. */
+    pushSubscriptions: { entries: 300, bytes: mb },
     /** Wrapped souls. */
     recovery: { entries: 600, bytes: mb },
   },
@@ -70,6 +72,8 @@ export const limits = {
     proof: 20,
     /** A list of naras, or the first call to an address elsewhere. */
     lookUp: 20,
+    /** An attempt to notify one device. The sender of the mail pays for it. */
+    push: 50,
     /** A picture that is drawn, or a parcel that is stored. */
     file: 250,
   },
@@ -180,8 +184,16 @@ export const limits = {
   },
   /** Notifications, which go to the push services of browsers. */
   push: {
-    /** Open requests. Further notifications are dropped. */
+    /** Open requests. Further notifications are retried. */
     atOnce: 100,
+    /** A notification expires after this time, or when the quiet hours begin. */
+    ttlMs: dayMs,
+    /** Retries after transient failures. */
+    retries: 10,
+    /** The delay before the first retry. It doubles each time. */
+    firstRetryMs: 5 * secondMs,
+    /** Notifications that wait for a retry. Further ones get a single attempt. */
+    retrying: 10_000,
     /** Time for one request. */
     deadlineMs: 10 * secondMs,
     /** The body of an answer. */
@@ -221,7 +233,9 @@ export const limits = {
     mailboxes: { keptMs: userDataMs, maxEntries: 150_000 },
     /** Sealed mail between friends, with up to 16 KB each. */
     mail: { keptMs: 30 * dayMs, maxEntries: 200_000 },
-    /** Who was notified of which friend. There is no further notification while the entry lasts. */
+    /** The push subscriptions of each user, after the last visit. */
+    pushSubscriptions: { keptMs: userDataMs, maxEntries: 150_000 },
+    /** Hashes of which device was notified of which friend. There is no further notification while the entry lasts. */
     notified: { keptMs: 60 * minuteMs, maxEntries: 50_000 },
     /** The pair of keys with which the server signs notifications. */
     pushKeys: { keptMs: 3650 * dayMs, maxEntries: 1 },

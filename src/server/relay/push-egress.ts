@@ -3,6 +3,8 @@
  * port 443 in the open internet, or else on the operator's list.
  */
 import { isIP } from "node:net";
+import { accept, refuse } from "../../nara/base/outcome.ts";
+import type { PushEgress } from "../api/web-push-client.ts";
 import { parseAuthority } from "../base/authority.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
@@ -19,16 +21,12 @@ export interface PushEgressParts extends Pick<ServerContext, "metrics"> {
   readonly resolve: Resolve;
 }
 
-/** Resolves with the status of the answer; undefined if there is none. Never rejects. */
-export type PushEgress = (request: {
-  readonly endpoint: string;
-  readonly headers: Readonly<Record<string, string | number>>;
-  readonly body: Uint8Array;
-}) => Promise<number | undefined>;
-
 export function createPushEgress(parts: PushEgressParts): PushEgress {
   const { metrics, sources, allowed, openInternet, resolve } = parts;
-  const refused = (why: string): undefined => void metrics.refuse(`push: ${why}`);
+  const refused = (reason: string, { isTransient = false } = {}) => {
+    metrics.refuse(`push: ${reason}`);
+    return refuse({ reason, isTransient });
+  };
 
   const send: PushEgress = async ({ endpoint, headers, body }) => {
     const url = URL.canParse(endpoint) ? new URL(endpoint) : undefined;
@@ -40,7 +38,7 @@ export function createPushEgress(parts: PushEgressParts): PushEgress {
     const addresses =
       isIP(host) === 0 ? await resolve(host, allowed.authorities.includes(text)) : [host];
     const [address] = addresses;
-    if (address === undefined) return refused("unknown host");
+    if (address === undefined) return refused("unknown host", { isTransient: true });
     const isOpen = await openInternet();
     const isAllowed = (one: string): boolean =>
       isOnList(allowed, authority, one) || (usesTls && port === 443 && isOpen(one));
@@ -52,12 +50,14 @@ export function createPushEgress(parts: PushEgressParts): PushEgress {
       timeoutMs: limits.push.deadlineMs,
       maxAnswerBytes: limits.push.answerBytes,
     });
-    return answer.ok ? answer.value.head.status : refused(answer.refusal);
+    if (!answer.ok) return refused(answer.refusal, { isTransient: true });
+    const { status, fields } = answer.value.head;
+    return accept({ status, retryAfter: new Map(fields).get("retry-after") });
   };
 
   let open = 0;
   return async (request) => {
-    if (open >= limits.push.atOnce) return refused("too many at once");
+    if (open >= limits.push.atOnce) return refused("too many at once", { isTransient: true });
     open += 1;
     return send(request).finally(() => {
       open -= 1;
