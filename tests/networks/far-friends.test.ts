@@ -1,7 +1,5 @@
-/** A nara learns from the post office whether a friend in another village is awake. */
+/** A nara learns from the server whether a friend in another village is awake. */
 import { expect, test } from "vitest";
-import { service } from "../../src/nara/runtime/service.ts";
-import { find } from "../../src/nara/services/friends/messages.ts";
 import type { EmbeddedNara } from "../../src/nara/view/view.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
@@ -67,35 +65,4 @@ test("a nara stops asking when the friend has become a neighbour", async () => {
   server.lookUps = 0;
   await clock.pass({ minutes: 2 });
   expect(server.lookUps).toBe(0);
-});
-
-test("one caller causes a bounded number of look-ups", async () => {
-  const { open, during, residents, server } = await anaIsAway({});
-  const tools = service("tools", [find], (nara) => ({ nara }));
-  await open("mallory", { extraServices: [tools] });
-  const names = Array.from({ length: 16 }, (_, at) => `nara-${at}`);
-  const toOffice = { to: residents[0]!.runtime.me, timeoutMs: 100 };
-  server.lookUps = 0;
-  await during(tools.running.nara.call(find, { names: [...names, ...names] }, toOffice));
-  expect(server.lookUps).toBeLessThanOrEqual(16);
-  server.lookUps = 0;
-  for (let call = 0; call < 60; call++)
-    await during(tools.running.nara.call(find, { names }, toOffice), 0.1);
-  expect(server.lookUps).toBeGreaterThan(0);
-  expect(server.lookUps).toBeLessThanOrEqual(34 * 16);
-});
-
-test("residents that have forgotten all addresses carry a letter before anybody has said hey_there", async () => {
-  const { open, done, clock, mesh, residents } = await startPostNetwork();
-  const [ana, ben] = [await open("ana"), await open("ben")];
-  const { code, from } = await done(ana.invite());
-  await done(ben.acceptInvitation(code));
-  await clock.pass({ seconds: 5 });
-  for (const { runtime } of [ana, ben])
-    mesh.list({ ...runtime.me, meshIp: runtime.mesh.address() });
-  for (const { runtime } of residents)
-    for (const name of ["ana", "ben"]) runtime.mesh.peers.forget(name);
-  await done(ben.writeLetter(from.key, "Good morning"), 1);
-  expect(ben.view().friends.postOffice).toBe("open");
-  expect(ben.view().friends.all[0]?.lastLetter?.state).toBe("delivered");
 });

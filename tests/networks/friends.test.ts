@@ -1,5 +1,6 @@
 /** Two people who are never online together become friends, write and play (docs/explanation/friends.md). */
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
+import { refuse } from "../../src/nara/base/outcome.ts";
 import { unknownHost } from "../../src/nara/identity/host.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
@@ -30,7 +31,7 @@ test("a letter waits at the post office, arrives once, and gets a receipt", asyn
   expect(friendOf(ben)).toMatchObject({
     name: "ana",
     standing: "invited",
-    lastLetter: { state: "kept" },
+    lastLetter: { state: "sent" },
   });
   await close(ben);
 
@@ -55,7 +56,7 @@ test("a game takes one visit for each move, and no hand is shown before both hav
   await close(ben);
   const ana = await open("ana");
   expect(friendOf(ana)?.game).toMatchObject({ is: "my turn" });
-  expect(await done(ana.packFriends())).not.toContain("rock");
+  expect(await done(ana.exportUserData())).not.toContain("rock");
   await done(ana.playWithFriend(benKey, "paper"));
   await close(ana);
   const benAgain = await open("ben");
@@ -65,30 +66,6 @@ test("a game takes one visit for each move, and no hand is shown before both hav
     game: { is: "over", theirs: "rock", outcome: "won" },
     score: { won: 1, lost: 0, drawn: 0 },
   });
-});
-
-test("the bell rings again for a minute, unless the mail is fetched", async () => {
-  let rings = 0;
-  const bells = {
-    ring: async () => {
-      rings += 1;
-      return false;
-    },
-    ringIn: () => () => {},
-  };
-  const { open, close, done, clock } = await startPostNetwork({ bells });
-  const ana = await open("ana");
-  const { code } = await done(ana.invite());
-  await close(ana);
-  const ben = await open("ben");
-  await done(ben.acceptInvitation(code));
-  await clock.pass({ minutes: 3 });
-  expect(rings).toBe(5);
-  await done(ben.writeLetter(ana.runtime.me.publicKey, "Hello, Ana!"));
-  await close(await open("ana"));
-  rings = 0;
-  await clock.pass({ minutes: 3 });
-  expect(rings).toBe(0);
 });
 
 test("a friend who is online gets a letter within seconds", async () => {
@@ -113,6 +90,7 @@ test("two naras that have met ask and accept, also without a post office", async
   const { open, done } = await startPostNetwork();
   const inBrowser = {
     guides: [],
+    server: undefined,
     host: { ...unknownHost, badges: { ...unknownHost.badges, browser: true } },
   };
   const [ana, ben] = [await open("ana", inBrowser), await open("ben", inBrowser)];
@@ -128,36 +106,58 @@ test("two naras that have met ask and accept, also without a post office", async
   await expect(done(ana.askToBeFriends("resident-0"))).rejects.toThrow("cannot be asked");
 });
 
-test("friends and letters move to another device, where the next letter arrives", async () => {
-  const { open, close, done, ben, anaKey, benKey } = await invitedAndAccepted();
-  await done(ben.writeLetter(anaKey, "one"));
-  const laptop = await open("ana");
-  const packed = await done(laptop.packFriends());
-  await close(laptop);
-  const phone = await open("ana", { deviceStore: createMemoryDevice() });
-  await done(ben.writeLetter(anaKey, "two"));
-  await done(phone.unpackFriends(packed));
-  expect((await done(phone.historyWith(benKey))).map(({ text }) => text)).toEqual([
-    "",
-    "one",
-    "two",
-  ]);
+test("the order of a conversation does not depend on the clocks", async () => {
+  const { open, done, connectionOf, clock, ben, anaKey, benKey } = await invitedAndAccepted();
+  const ana = await open("ana", { clockSkewMs: 3_600_000 });
+  for (const number of [1, 3, 5]) {
+    if (number === 3) connectionOf(ana).disconnect();
+    await done(ana.writeLetter(benKey, String(number)));
+    await connectionOf(ana).connect();
+    await clock.pass({ seconds: 2 });
+    await done(ben.writeLetter(anaKey, String(number + 1)));
+  }
+  for (const letters of [ana.latestLetters(benKey, 10), ben.latestLetters(anaKey, 10)])
+    expect((await done(letters)).map(({ text }) => text).join("")).toBe("123456");
 });
 
-test("a move back to an older copy brings back neither a removed friend nor a withdrawn invitation", async () => {
-  const { open, close, done, code, benKey } = await invitedAndAccepted();
-  const phone = await open("ana");
-  const packed = await done(phone.packFriends());
-  await close(phone);
-  const laptop = await open("ana", { deviceStore: createMemoryDevice() });
-  await done(laptop.unpackFriends(packed));
-  await done(laptop.removeFriend(benKey));
-  await done(laptop.dismissInvitation(code));
-  const back = await done(laptop.packFriends());
-  await close(laptop);
-  const phoneAgain = await open("ana");
-  await done(phoneAgain.unpackFriends(back));
-  expect(phoneAgain.view().friends).toMatchObject({ all: [], invitations: [] });
+test("after a friendship is renewed, new letters come last for the friend who kept the old ones", async () => {
+  const { open, done, connectionOf, clock, ben, anaKey, benKey } = await invitedAndAccepted();
+  const ana = await open("ana");
+  for (const text of ["1", "2", "3"]) await done(ben.writeLetter(anaKey, text));
+  await done(ana.removeFriend(benKey));
+  const { code } = await done(ben.invite());
+  connectionOf(ben).disconnect();
+  await done(ana.acceptInvitation(code));
+  await done(ana.writeLetter(benKey, "4"));
+  await connectionOf(ben).connect();
+  await clock.pass({ seconds: 2 });
+  expect(friendOf(ben)?.lastLetter?.text).toBe("4");
+});
+
+test("a rejected letter is not resent until the friendship is renewed", async () => {
+  const { open, done, connectionOf, clock, ben, anaKey, benKey } = await invitedAndAccepted();
+  const ana = await open("ana");
+  await done(ana.removeFriend(benKey));
+  await done(ben.writeLetter(anaKey, "Hello?"));
+  const requests = vi.spyOn(connectionOf(ben), "request");
+  await clock.sleep({ hours: 2 });
+  await clock.pass({ minutes: 1 });
+  expect(requests).not.toHaveBeenCalledWith("mail.send", expect.anything());
+  await done(ana.acceptInvitation((await done(ben.invite())).code));
+  expect(friendOf(ben)?.lastLetter?.state).toBe("delivered");
+});
+
+test("a mailbox update that does not fit is reported", async () => {
+  const { open, done } = await startPostNetwork();
+  const ana = await open("ana", {
+    wrapServer: (server) => ({
+      ...server,
+      request: async (method, params) =>
+        method === "mailbox.update" ? refuse("quota") : server.request(method, params),
+    }),
+  });
+  await expect(done(ana.invite())).rejects.toThrow("no space");
+  expect(ana.view().friends).toMatchObject({ postOffice: "full", invitations: [] });
 });
 
 test("friends that cannot be read for a while are not overwritten, and come back", async () => {
@@ -167,11 +167,10 @@ test("friends that cannot be read for a while are not overwritten, and come back
   await done(carl.acceptInvitation(code));
   await close(carl);
   let isBroken = true;
-  const read = (key: string) =>
-    isBroken && key.startsWith("friends") ? Promise.reject("broken") : device.read(key);
-  const again = await open("carl", { deviceStore: { ...device, read } });
+  const list = (prefix: string) => (isBroken ? Promise.reject("broken") : device.list(prefix));
+  const again = await open("carl", { deviceStore: { ...device, list } });
   expect(await during(again.invite())).toMatchObject({
-    refusal: expect.stringContaining("cannot read"),
+    refusal: expect.stringContaining("can't be read"),
   });
   isBroken = false;
   await done(again.invite());

@@ -1,85 +1,127 @@
-/** Each letter arrives once, whatever is lost on its way (docs/explanation/friends.md). */
+/** A simulation of everything that can go wrong with letters and sync (docs/explanation/sync.md). */
 import { expect, test } from "vitest";
 import type { DeviceStore } from "../../src/nara/base/device-store.ts";
-import type { MeshTransport } from "../../src/nara/base/mesh-transport.ts";
 import { refuse } from "../../src/nara/base/outcome.ts";
+import type { ServerApi } from "../../src/nara/base/server-api.ts";
+import { createIdentity } from "../../src/nara/identity/identity.ts";
+import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
-import { limits } from "../../src/server/base/limits.ts";
+import { createInspectableStore, searchableText } from "../support/inspectable-store.ts";
+import { createNetwork, seedOf } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
-const visits = 50;
-const lettersPerVisit = 20;
+const sessions = 100;
+const lettersPerSession = 10;
+const hourMs = 3_600_000;
 
-test("1,000 letters arrive exactly once, despite lost messages, crashes and a store that is wiped", async () => {
-  const random = createSeededRandom("letters");
-  const { open, close, done, during, store, errors, clock } = await startPostNetwork();
-  let lossRate = 0;
-  const isLost = (): boolean => random.fraction() < lossRate;
-  const lossy = (mesh: MeshTransport): MeshTransport => ({
-    ...mesh,
-    send: async (...request) =>
-      isLost() ? refuse({ type: "unreachable", why: "lost" }) : mesh.send(...request),
-    serve: (handler) =>
-      mesh.serve(async (request) =>
-        isLost() ? { status: 503, headers: new Map(), body: new Uint8Array() } : handler(request),
-      ),
-  });
-  const wipe = async (): Promise<void> => {
-    for (const name of ["mail", "mailboxes"] as const) {
-      const table = store.table({ name, ...limits.store[name] });
-      for (const key of await table.list("")) await table.delete(key);
+test.each([1, 2, 3])(
+  "1,000 letters appear exactly once and in the same order on all devices (seed %i)",
+  async (seed) => {
+    const random = createSeededRandom(seed);
+    const below = (limit: number): number => Math.floor(random.fraction() * limit);
+    const network = createNetwork();
+    const store = createInspectableStore(network.clock);
+    const { open, close, done, clock, errors, connectionOf } = await startPostNetwork(
+      { store },
+      network,
+    );
+    const devices = ["ana", "ben"].flatMap((name) =>
+      [0, hourMs, -50 * hourMs].map((clockSkewMs) => ({
+        name,
+        clockSkewMs,
+        disk: createMemoryDevice(),
+      })),
+    );
+    const logs: string[] = [];
+    let faultRate = 0;
+    const isFaulty = (): boolean => random.fraction() < faultRate;
+
+    /** @param operations the device crashes after this many writes and requests */
+    const start = (
+      { name, clockSkewMs, disk }: (typeof devices)[number],
+      operations = Infinity,
+    ) => {
+      const write: DeviceStore["write"] = (entries) =>
+        operations-- <= 0 || isFaulty()
+          ? Promise.reject(new Error("no disk"))
+          : disk.write(entries);
+      const wrapServer = (server: ServerApi): ServerApi => ({
+        ...server,
+        onMail: (listener) => server.onMail(() => isFaulty() || listener()),
+        async request(method, params) {
+          if (operations-- <= 0 || isFaulty()) return refuse("unavailable");
+          const response = await server.request(method, params);
+          return isFaulty() ? refuse("unavailable") : response;
+        },
+      });
+      const onLog = (text: string) => logs.push(text);
+      return open(name, { deviceStore: { ...disk, write }, clockSkewMs, wrapServer, onLog });
+    };
+    const visitAll = async (): Promise<void> => {
+      for (const device of devices) await close(await start(device));
+    };
+
+    const [inviter, invitee] = [await start(devices[0]!), await start(devices[3]!)];
+    await done(invitee.acceptInvitation((await done(inviter.invite())).code));
+    await close(inviter);
+    await close(invitee);
+    await visitAll();
+
+    faultRate = 0.1;
+    const written: string[][] = [];
+    let snapshot = await store.snapshot();
+    for (let session = 0; session < sessions; session++) {
+      if (below(3) === 0) await close(await start(devices[below(6)]!, below(25)));
+      const index = below(6);
+      const friend = below(2) === 0 ? await start(devices[(index + 3) % 6]!) : undefined;
+      const writer = await start(devices[index]!);
+      if (below(5) === 0) connectionOf(writer).disconnect();
+      const texts: string[] = [];
+      for (let attempt = 0; texts.length < lettersPerSession; attempt++) {
+        const text = `confidential ${session}.${attempt}`;
+        // A letter whose save has failed must never appear.
+        if ((await writer.writeLetter(writer.view().friends.all[0]!.key, text)).ok)
+          texts.push(text);
+        await clock.pass({ ms: below(500) });
+        if (below(100) === 0) await store.restore(below(2) === 0 ? [] : snapshot);
+        if (below(100) === 0) snapshot = await store.snapshot();
+      }
+      written.push(texts);
+      for (const nara of friend ? [writer, friend] : [writer]) {
+        connectionOf(nara).disconnect();
+        await close(nara);
+      }
     }
-  };
-  const people = ["ana", "ben"].map((name) => ({
-    name,
-    device: createMemoryDevice(),
-    written: [] as string[],
-  }));
-  /** @param writes how many writes reach the disk before the page crashes */
-  const visit = ({ name, device }: (typeof people)[number], writes = Infinity) => {
-    const write: DeviceStore["write"] = (key, text) =>
-      writes-- > 0 ? device.write(key, text) : new Promise(() => {});
-    return open(name, { deviceStore: { ...device, write }, wrapMesh: lossy });
-  };
 
-  const inviter = await visit(people[0]!);
-  const { code } = await done(inviter.invite());
-  await close(inviter);
-  const invited = await visit(people[1]!);
-  await done(invited.acceptInvitation(code));
-  await close(invited);
-  await close(await visit(people[0]!));
+    faultRate = 0;
+    // A mailbox takes 50 letters from one sender, so the backlog needs several visits.
+    for (let round = 0; round < 8; round++) await visitAll();
+    const orders = new Set<string>();
+    const exports = new Set<string>();
+    for (const device of devices) {
+      const nara = await start(device);
+      const letters = await done(nara.latestLetters(nara.view().friends.all[0]!.key, 2000));
+      const texts = letters.map(({ text }) => text);
+      expect(texts).toHaveLength(1000);
+      for (const batch of written)
+        expect(texts.filter((text) => batch.includes(text))).toEqual(batch);
+      expect(letters.filter(({ isMine, state }) => isMine && state !== "delivered")).toEqual([]);
+      orders.add(texts.join());
+      exports.add(await done(nara.exportUserData()));
+      await close(nara);
+    }
+    expect(orders.size).toBe(1);
+    expect(exports.size).toBe(2);
 
-  lossRate = 0.15;
-  for (let count = 0; count < visits; count++) {
-    const person = people[count % 2]!;
-    if (count % 3 === 1) await during((await visit(person, count % 2)).stopWithoutChau());
-    const nara = await visit(person);
-    const key = nara.view().friends.all[0]?.key ?? "";
-    const texts = Array.from(
-      { length: lettersPerVisit },
-      (_, at) => `${person.name} ${count} ${at}`,
-    );
-    person.written.push(...texts);
-    for (const text of texts) expect(await nara.writeLetter(key, text)).toMatchObject({ ok: true });
-    await clock.pass({ ms: random.fraction() * 20_000 });
-    await during(nara.stopWithoutChau());
-    if (count % 7 === 6) await wipe();
-  }
-
-  lossRate = 0;
-  // Each visit makes room for 50 more letters.
-  for (let count = 0; count < 22; count++) await close(await visit(people[count % 2]!));
-  for (const [at, person] of people.entries()) {
-    const nara = await visit(person);
-    const history = await done(nara.historyWith(nara.view().friends.all[0]?.key ?? ""));
-    const letters = history.filter(({ type }) => type === "letter");
-    expect(letters.filter(({ isMine }) => !isMine).map(({ text }) => text)).toEqual(
-      people[1 - at]?.written,
-    );
-    expect(letters.filter(({ isMine, state }) => isMine && state !== "delivered")).toEqual([]);
-    await close(nara);
-  }
-  expect(errors).toEqual([]);
-}, 600_000);
+    const visible = searchableText([...store.everWritten, ...logs]);
+    const secrets = ["ana", "ben"].flatMap((name) => [
+      `${name} of the seed`,
+      createIdentity(bindSoul(seedOf(`${name} of the seed`), name), name).soulText,
+    ]);
+    expect(visible.includes(inviter.runtime.me.publicKey)).toBe(true);
+    expect(["confidential", ...secrets].filter((secret) => visible.includes(secret))).toEqual([]);
+    expect(errors).toEqual([]);
+  },
+  600_000,
+);

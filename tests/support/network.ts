@@ -59,6 +59,9 @@ export interface Network {
       readonly mayHaveNote?: boolean;
       readonly deviceStore?: NaraParts["device"];
       readonly extraServices?: NonNullable<NaraParts["extraServices"]>;
+      /** How far its wall clock is ahead. */
+      readonly clockSkewMs?: number;
+      readonly onLog?: (text: string) => void;
       /** Its soul was made just now. */
       readonly isNewborn?: boolean;
       /** Tells the devices apart if the same nara runs on several. */
@@ -117,6 +120,8 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
         startsLater = false,
         isNewborn = false,
         wrapMesh,
+        clockSkewMs = 0,
+        onLog,
         deviceStore,
         server,
         ...ways
@@ -130,7 +135,7 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
         device: deviceStore,
         identity: { ...createIdentity(bindSoul(seedOf(seed), name), name), isNewborn },
         ports: {
-          clock,
+          clock: { ...clock, nowNs: () => clock.nowNs() + BigInt(clockSkewMs) * 1_000_000n },
           crypto,
           server,
           plaza: {
@@ -140,6 +145,7 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
           mesh: { ...transport, guides: () => guides, ...(leaveChau && { leaveChau }) },
           random: createSeededRandom(device),
           log: (line) => {
+            onLog?.(line.text);
             if (line.level === "error") errors.push(`${line.service}: ${line.text}`);
           },
         },

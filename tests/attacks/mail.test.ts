@@ -1,19 +1,23 @@
 /** Strangers and the operator's store against the mail of two friends (docs/explanation/friends.md). */
 import { expect, test } from "vitest";
-import { decodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { type ServiceContext, service } from "../../src/nara/runtime/service.ts";
-import { readInvitation, ticketOf } from "../../src/nara/services/friends/invitation.ts";
-import { collect, leave } from "../../src/nara/services/friends/messages.ts";
+import { codeOf, readInvitation, ticketOf } from "../../src/nara/services/friends/invitation.ts";
+import { directMail } from "../../src/nara/services/friends/mail.ts";
+import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
 import { limits } from "../../src/server/base/limits.ts";
+import { createInspectableStore, searchableText } from "../support/inspectable-store.ts";
+import { createNetwork } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
 const secretText = "the key is under the fern";
 
 /** Ben has accepted Ana's invitation and has written to her. She is away. */
 async function letterWaits() {
-  const network = await startPostNetwork();
-  const { open, close, done, during, residents, store } = network;
+  const base = createNetwork();
+  const store = createInspectableStore(base.clock);
+  const network = await startPostNetwork({ store }, base);
+  const { open, close, done, during } = network;
   const ana = await open("ana");
   const { code } = await done(ana.invite());
   await close(ana);
@@ -22,26 +26,21 @@ async function letterWaits() {
   await done(ben.acceptInvitation(code));
   await done(ben.writeLetter(anaKey, secretText));
 
-  const tools = service("tools", [collect, leave], (nara) => ({ nara }));
+  const tools = service("tools", [], (nara) => ({ nara }));
   await open("mallory", { extraServices: [tools] });
   const mallory: ServiceContext = tools.running.nara;
-  const toOffice = { to: residents[0]!.runtime.me, timeoutMs: 1000 };
-  const leaveFor = async (ticket: string, sealed: string, id = "0".repeat(32)) => {
-    const mails = [{ to: anaKey, id, ticket, notice: "letter", sealed }];
-    const answer = await during(mallory.call(leave, { mails }, toOffice));
-    return answer.ok && answer.value.payload.results?.[0];
+  const sendToAna = async (ticket: string | undefined, sealed: string, id = "0".repeat(32)) => {
+    const mails = [{ to: anaKey, id, ticket, sealed }];
+    const response = await during(mallory.server.request("mail.send", { mails }));
+    return response.ok ? response.value[0] : response.refusal;
   };
   const mail = store.table({ name: "mail", ...limits.store.mail });
   const secret = readInvitation(code)?.secret ?? "";
-  return { ...network, ben, anaKey, secret, mallory, toOffice, leaveFor, mail };
+  return { ...network, store, ben, anaKey, code, secret, mallory, sendToAna, mail };
 }
 
 test("neither the store nor the traffic has the text of a letter or the secret of an invitation", async () => {
   const { open, store, mail, mesh, broker, secret, ben, done } = await letterWaits();
-  const mailboxes = store.table({ name: "mailboxes", ...limits.store.mailboxes });
-  const stored: Uint8Array[] = [];
-  for (const table of [mail, mailboxes])
-    for (const key of await table.list("")) stored.push((await table.get(key))!);
   expect(await mail.list("")).toHaveLength(2);
   const ana = await open("ana");
   expect((await done(ana.historyWith(ben.runtime.me.publicKey))).at(-1)?.text).toBe(secretText);
@@ -50,31 +49,28 @@ test("neither the store nor the traffic has the text of a letter or the secret o
     ...mesh.traffic.map(({ request }) => request.body),
     ...broker.traffic.map(({ payload }) => payload),
   ];
-  const seen = [...stored, ...sent].map((bytes) => fromUtf8(bytes)).join();
-  const decoded = [...seen.matchAll(/[\w+/]{40,}={0,2}/g)].map(([text]) =>
-    fromUtf8(decodeBase64(text) ?? new Uint8Array()),
-  );
-  expect(seen).toContain("post:leave");
-  for (const hidden of [secretText, secret]) expect(`${seen}${decoded}`).not.toContain(hidden);
+  const seen = searchableText([...store.everWritten, ...sent.map((bytes) => fromUtf8(bytes))]);
+  expect(seen).toContain(ticketOf(secret));
+  for (const hidden of [secretText, secret]) expect(seen).not.toContain(hidden);
 });
 
 test("a stranger can neither leave mail in a mailbox, nor fetch or delete what waits there", async () => {
-  const { mallory, toOffice, leaveFor, during, mail, anaKey } = await letterWaits();
-  expect([await leaveFor("", "junk"), await leaveFor(ticketOf("guess"), "junk")]).toEqual([
-    "refused",
-    "refused",
+  const { mallory, sendToAna, during, mail, anaKey } = await letterWaits();
+  expect([await sendToAna(undefined, "junk"), await sendToAna(ticketOf("guess"), "junk")]).toEqual([
+    "rejected",
+    "rejected",
   ]);
   const waiting = await mail.list("");
-  const slots = waiting.flatMap((key) => [key, key.slice(anaKey.length + 1)]);
-  const mailbox = { senders: [], tickets: [], muted: [], push: "" };
-  expect(await during(mallory.call(collect, { mailbox, done: slots }, toOffice))).toMatchObject({
-    value: { payload: { mails: [] } },
+  const slots = waiting.map((key) => key.slice(anaKey.length + 1));
+  await during(mallory.server.request("mail.acknowledge", { slots }));
+  expect(await during(mallory.server.request("mail.fetch", { skip: [] }))).toMatchObject({
+    value: [],
   });
   expect(await mail.list("")).toEqual(waiting);
 });
 
 test("with the ticket that the post office knows, nobody becomes a friend or writes as one", async () => {
-  const { open, done, mallory, leaveFor, secret, anaKey, ben } = await letterWaits();
+  const { open, done, mallory, sendToAna, secret, anaKey, ben } = await letterWaits();
   const cardOf = ({ name, id, publicKey: key }: ServiceContext["me"]) => ({
     ...{ key, name, id, nickname: "", personality: mallory.personality },
     aura: { primary: "", secondary: "" },
@@ -89,11 +85,11 @@ test("with the ticket that the post office knows, nobody becomes a friend or wri
       content: { type: "letter", text: "forged" },
     };
     const sealed = (await mallory.airmail.seal(anaKey, JSON.stringify(forged))) ?? "";
-    expect(await leaveFor(ticketOf(secret), sealed, id)).toBe("kept");
+    expect(await sendToAna(ticketOf(secret), sealed, id)).toBe("sent");
   }
   const ana = await open("ana");
   expect(ana.view().friends.all).toMatchObject([{ name: "ben", unreadLetters: 1 }]);
-  expect(await done(ana.packFriends())).not.toContain("forged");
+  expect(await done(ana.exportUserData())).not.toContain("forged");
 });
 
 test("a full mailbox refuses a letter, which is kept and arrives when there is room", async () => {
@@ -121,28 +117,42 @@ test("a removed friend cannot write, and cannot return with the same invitation"
 });
 
 test("mail that would not fit into an answer is refused", async () => {
-  const { leaveFor, secret } = await letterWaits();
-  expect(await leaveFor(ticketOf(secret), "<".repeat(16_000))).toBe("refused");
+  const { sendToAna, secret } = await letterWaits();
+  expect(await sendToAna(ticketOf(secret), "<".repeat(16_000))).toBe("invalid");
 });
 
-test("nobody becomes a friend under the name of another friend", async () => {
-  const { open, close, done, mallory, leaveFor, secret, anaKey, ben } = await letterWaits();
-  await close(await open("ana"));
-  await close(ben);
-  const aura = { primary: "", secondary: "" };
-  const from = {
-    key: mallory.me.publicKey,
-    name: "ben",
-    id: "",
-    nickname: "",
-    aura,
-    personality: mallory.personality,
-  };
-  const mail = { id: "0".repeat(32), atMs: 1, from, secret, content: { type: "accept" } };
-  await leaveFor(
-    ticketOf(secret),
-    (await mallory.airmail.seal(anaKey, JSON.stringify(mail))) ?? "",
-  );
-  const ana = await open("ana");
-  expect(await done(ana.packFriends())).not.toContain(mallory.me.publicKey);
-});
+test.each(["an invitation", "an acceptance", "a friend request"])(
+  "%s under the name of a nara from another village is rejected, and the real one is welcome",
+  async (forgery) => {
+    const { open, close, done, during, mallory, sendToAna, secret, code, anaKey, clock } =
+      await letterWaits();
+    const elsewhere = { village: 2, plaza: createInMemoryPlaza({ clock }).plaza, guides: [] };
+    await close(await open("alice", elsewhere));
+    const ana = await open("ana");
+    expect(ana.runtime.keyring.keyOf("alice")).toBeUndefined();
+    const { expiresAtMs, from: card } = readInvitation(code)!;
+    const forge = async (name: string): Promise<void> => {
+      const from = { ...card, name, key: mallory.me.publicKey };
+      const seal = async (content: object) =>
+        (await mallory.airmail.seal(
+          anaKey,
+          JSON.stringify({ id: secret, atMs: 1, from, secret, content }),
+        ))!;
+      if (forgery === "an invitation")
+        await during(ana.acceptInvitation(codeOf({ from, secret, expiresAtMs })));
+      else if (forgery === "an acceptance")
+        await sendToAna(ticketOf(secret), await seal({ type: "accept" }));
+      else {
+        const sealed = await seal({ type: "ask", secret, expiresAtMs });
+        await during(mallory.call(directMail, { sealed }, { to: ana.runtime.me, timeoutMs: 1000 }));
+      }
+    };
+
+    await forge("alice");
+    expect(await done(ana.exportUserData())).not.toContain(mallory.me.publicKey);
+    await done((await open("alice", elsewhere)).acceptInvitation(code));
+    expect(ana.view().friends.all.map(({ name }) => name)).toEqual(["ben", "alice"]);
+    await forge("mallory");
+    expect(await done(ana.exportUserData())).toContain(mallory.me.publicKey);
+  },
+);

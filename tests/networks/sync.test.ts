@@ -1,0 +1,243 @@
+/** One user with several devices (docs/explanation/sync.md). */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import type { DeviceStore } from "../../src/nara/base/device-store.ts";
+import { refuse } from "../../src/nara/base/outcome.ts";
+import type { ApiError, ServerApi } from "../../src/nara/base/server-api.ts";
+import { utf8 } from "../../src/nara/codec/utf8.ts";
+import type { Nara } from "../../src/nara/nara.ts";
+import { messageRecordId, messages } from "../../src/nara/services/friends/conversations.ts";
+import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
+import { limits } from "../../src/server/base/limits.ts";
+import { createInspectableStore } from "../support/inspectable-store.ts";
+import type { MemoryServerOptions } from "../support/memory-server.ts";
+import { createNetwork } from "../support/network.ts";
+import { startPostNetwork } from "../support/post-network.ts";
+
+const friendOf = (nara: Nara) => nara.view().friends.all[0]!;
+
+async function startServer(options: MemoryServerOptions = {}) {
+  const base = createNetwork();
+  const store = createInspectableStore(base.clock);
+  const network = await startPostNetwork({ ...options, store }, base);
+  const { open, done } = network;
+  const laptop = createMemoryDevice();
+  const segments = store.table({ name: "segments", ...limits.store.segments });
+  return {
+    ...network,
+    store,
+    openLaptop: () => open("ana", { deviceStore: laptop }),
+    write: (nara: Nara, text: string) => done(nara.writeLetter(friendOf(nara).key, text)),
+    lettersOf: async (nara: Nara) =>
+      (await done(nara.latestLetters(friendOf(nara).key, 100))).map(({ text }) => text),
+    storedBytesOf: async (nara: Nara) =>
+      (await store.snapshot())
+        .filter(({ table, key }) => table === segments && key.startsWith(nara.runtime.me.publicKey))
+        .reduce((sum, { value }) => sum + value.length, 0),
+  };
+}
+
+/** Ana is on her phone, and Ben is her friend. `faults` breaks her phone, and `cost` counts its bytes. */
+async function startFriends(options: MemoryServerOptions = {}) {
+  const network = await startServer(options);
+  const { open, done } = network;
+  const faults: { upload?: ApiError; disk?: true } = {};
+  const cost = { written: 0, uploaded: 0, downloads: 0 };
+  const disk = createMemoryDevice();
+  const write: DeviceStore["write"] = (entries) => {
+    cost.written += JSON.stringify(entries).length;
+    return faults.disk ? Promise.reject(new Error("no space")) : disk.write(entries);
+  };
+  const wrapServer = (server: ServerApi): ServerApi => ({
+    ...server,
+    async request(method, params) {
+      cost.uploaded += JSON.stringify(params).length;
+      if (method === "sync.read") cost.downloads += 1;
+      if (method === "sync.append" && faults.upload) return refuse(faults.upload);
+      return server.request(method, params);
+    },
+  });
+  const openPhone = () => open("ana", { deviceStore: { ...disk, write }, wrapServer });
+  const [phone, ben] = [await openPhone(), await open("ben")];
+  await done(ben.acceptInvitation((await done(phone.invite())).code));
+  return { ...network, phone, ben, openPhone, faults, cost, disk };
+}
+
+test("nothing is uploaded until the user names or makes something", async () => {
+  const { open, done, storedBytesOf } = await startServer({ takePats: async () => 1 });
+  const ana = await open("ana");
+  expect([ana.view().sync.state, await storedBytesOf(ana)]).toEqual(["empty", 0]);
+  await done(ana.setPreferences({ nickname: "Ana" }));
+  expect(ana.view().sync.state).toBe("synced");
+  expect(await storedBytesOf(ana)).toBeGreaterThan(0);
+});
+
+test("the soul alone restores everything, including a change made just before stopping", async () => {
+  const { phone, ben, openLaptop, close, done, write, lettersOf } = await startFriends();
+  await write(ben, "one");
+  await done(phone.markRead(friendOf(phone).key, "letters"));
+  await done(phone.stash.write("water the fern"));
+  await phone.setPreferences({ nickname: "Ana" });
+  await close(phone);
+  await write(ben, "two");
+  const laptop = await openLaptop();
+  expect(await lettersOf(laptop)).toEqual(["one", "two"]);
+  expect(laptop.view()).toMatchObject({
+    preferences: { nickname: "Ana" },
+    friends: { unreadLetters: 1 },
+  });
+  expect(laptop.stash.note()?.text).toBe("water the fern");
+});
+
+test("a failed save is an error, and incoming mail waits until the device works again", async () => {
+  const { phone, ben, faults, write, lettersOf, clock } = await startFriends();
+  faults.disk = true;
+  await expect(write(phone, "lost")).rejects.toThrow("couldn't be saved");
+  await write(ben, "waits");
+  expect(friendOf(ben).lastLetter?.state).toBe("sent");
+  delete faults.disk;
+  await clock.pass({ seconds: 30 });
+  expect([await lettersOf(phone), await lettersOf(ben)]).toEqual([["waits"], ["waits"]]);
+});
+
+test.each([
+  ["unavailable", "offline"],
+  ["quota", "quota"],
+] as const)(
+  "mail is shown but not acknowledged while uploads fail with %s",
+  async (error, state) => {
+    const { phone, ben, faults, write, lettersOf, close, openLaptop } = await startFriends();
+    faults.upload = error;
+    const texts = Array.from({ length: 12 }, (_, index) => `letter ${index}`);
+    for (const text of texts) await write(ben, text);
+    expect(await lettersOf(phone)).toEqual(texts);
+    expect(phone.view().sync.state).toBe(state);
+    expect(friendOf(ben).lastLetter?.state).toBe("sent");
+    await close(phone);
+    await close(ben);
+    expect(await lettersOf(await openLaptop())).toEqual(texts);
+  },
+);
+
+test("a device that was away does not lock out a friend who was added elsewhere", async () => {
+  const { phone, open, openPhone, openLaptop, close, done, write } = await startFriends();
+  await close(phone);
+  const [laptop, carl] = [await openLaptop(), await open("carl")];
+  await done(laptop.acceptInvitation((await done(carl.invite())).code));
+  await close(laptop);
+  await close(await openPhone());
+  await write(carl, "hello");
+  expect(friendOf(carl).lastLetter?.state).toBe("sent");
+});
+
+test.each(["wiped", "rolled back"])("a device repairs a server that was %s", async (fault) => {
+  const { phone, store, openPhone, openLaptop, close, write, lettersOf } = await startFriends();
+  const older = await store.snapshot();
+  await write(phone, "one");
+  await close(phone);
+  await store.restore(fault === "wiped" ? [] : older);
+  await close(await openPhone());
+  expect(await lettersOf(await openLaptop())).toEqual(["one"]);
+});
+
+test("a device downloads again only if one of its records is damaged", async () => {
+  const { phone, openPhone, close, write, lettersOf, cost, disk } = await startFriends();
+  await write(phone, "precious");
+  await close(phone);
+  await close(await openPhone());
+  expect(cost.downloads).toBe(0);
+  const [key] = [...(await disk.list(""))].find(([, value]) => value.includes("precious"))!;
+  await disk.write([[key, "damaged"]]);
+  expect(await lettersOf(await openPhone())).toEqual(["precious"]);
+});
+
+test("turning sync off deletes the copy and applies to all devices, until one turns it on", async () => {
+  const { phone, ben, openPhone, openLaptop, close, done, write, lettersOf, storedBytesOf } =
+    await startFriends();
+  await close(phone);
+  const laptop = await openLaptop();
+  await done(laptop.setSyncEnabled(false));
+  await close(laptop);
+  const again = await openPhone();
+  await write(ben, "one");
+  expect(again.view().sync).toMatchObject({ state: "off", isEnabled: false });
+  expect(await storedBytesOf(again)).toBeLessThan(200);
+  expect(friendOf(ben).lastLetter?.state).toBe("delivered");
+  await done(again.setSyncEnabled(true));
+  await close(again);
+  expect(await lettersOf(await openLaptop())).toEqual(["one"]);
+});
+
+test("letters are delivered on a server without sync", async () => {
+  const { phone, ben, write, storedBytesOf } = await startFriends({ isSyncEnabled: false });
+  await write(ben, "one");
+  expect(friendOf(ben).lastLetter?.state).toBe("delivered");
+  expect([phone.view().sync.state, await storedBytesOf(phone)]).toEqual(["unsupported", 0]);
+});
+
+test("a letter costs as much after 10,000 others as after 10, and deleting them frees space", async () => {
+  const { phone, cost, write, done, storedBytesOf } = await startFriends();
+  const { key } = friendOf(phone);
+  const measureAfter = async (count: number) => {
+    const filled = phone.runtime.userData.update((transaction) => {
+      const content = { type: "letter", text: "word ".repeat(40) } as const;
+      for (let sequence = 0; sequence < count; sequence++)
+        transaction.set(messages, messageRecordId(key, String(sequence)), {
+          sequence,
+          atMs: 0,
+          isMine: false,
+          content,
+        });
+    });
+    await done(filled, 10);
+    Object.assign(cost, { written: 0, uploaded: 0 });
+    for (let index = 0; index < 30; index++) await write(phone, "Hello!");
+    return { ...cost };
+  };
+  const [small, large] = [await measureAfter(10), await measureAfter(10_000)];
+  expect(large.written).toBeLessThan(1.5 * small.written);
+  expect(large.uploaded).toBeLessThan(1.5 * small.uploaded);
+  const before = await storedBytesOf(phone);
+  await done(phone.removeFriend(key), 10);
+  expect(await storedBytesOf(phone)).toBeLessThan(before / 3);
+});
+
+test("restoring an old backup undoes nothing, and a bad one is rejected", async () => {
+  const { phone, ben, done, write, lettersOf } = await startFriends();
+  const backup = await done(phone.exportUserData());
+  await write(ben, "later");
+  await done(phone.dismissInvitation(phone.view().friends.invitations[0]!.code));
+  await done(phone.importUserData(backup));
+  expect(await lettersOf(phone)).toEqual(["later"]);
+  await done(phone.removeFriend(friendOf(phone).key));
+  await done(phone.importUserData(backup));
+  expect(phone.view().friends).toMatchObject({ all: [], invitations: [] });
+  await expect(done(phone.importUserData(backup.slice(0, -9)))).rejects.toThrow("damaged");
+  await expect(done(ben.importUserData(backup))).rejects.toThrow("different nara");
+});
+
+test("device data, waiting mail and an older backup of version 0.2 are taken over", async () => {
+  const old = JSON.parse(readFileSync(new URL("user-data-0.2.json", import.meta.url), "utf8"));
+  const { open, done, write, lettersOf, store, clock } = await startServer();
+  await clock.pass({ minutes: 3 });
+  for (const name of ["mail", "mailboxes"] as const)
+    for (const [key, value] of Object.entries<string>(old.server[name]))
+      await store.table({ name, ...limits.store[name] }).put(key, utf8(value));
+  const deviceStore = createMemoryDevice();
+  await deviceStore.write(Object.entries(old.device));
+
+  const ana = await open("ana", { deviceStore, device: "upgraded phone" });
+  expect(ana.stash.note()?.text).toBe("water the fern");
+  await done(ana.importUserData(old.backup));
+  expect(ana.view().friends).toMatchObject({
+    all: [{ name: "ben", standing: "friend", unreadLetters: 1, game: { outcome: "lost" } }],
+    muted: [{ name: "carl" }],
+    invitations: [],
+  });
+  await write(ana, "four");
+  const ben = await open("ben", { deviceStore, device: "upgraded laptop" });
+  for (const nara of [ana, ben])
+    expect(await lettersOf(nara)).toEqual(["one", "two", "three", "four"]);
+  expect(friendOf(ben).game).toMatchObject({ outcome: "won" });
+  expect(await deviceStore.list("friends of")).toEqual([]);
+});

@@ -1,0 +1,60 @@
+/** A server store in memory that tests can search, wipe and roll back. */
+import type { Clock } from "../../src/nara/base/ports.ts";
+import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
+import { createLocalStore } from "../../src/server/store/local-store.ts";
+import type { Table, TableSpec } from "../../src/server/store/store.ts";
+
+type Snapshot = { table: Table; key: string; value: Uint8Array }[];
+
+export function createInspectableStore(clock: Clock) {
+  const everWritten: string[] = [];
+  const tables = new Set<Table>();
+  const store = createLocalStore(clock, () => {
+    const values = new Map<string, Uint8Array>();
+    return {
+      load: async () => [],
+      read: async (key) => values.get(key),
+      async write(key, value) {
+        values.set(key, value);
+        everWritten.push(key, fromUtf8(value));
+        return true;
+      },
+      remove: async (key) => values.delete(key),
+    };
+  });
+
+  const snapshot = async (): Promise<Snapshot> => {
+    const entries: Snapshot = [];
+    for (const table of tables)
+      for (const key of await table.list(""))
+        entries.push({ table, key, value: (await table.get(key))! });
+    return entries;
+  };
+
+  return {
+    ...store,
+    table(spec: TableSpec): Table {
+      tables.add(store.table(spec));
+      return store.table(spec);
+    },
+    /** All keys and values, including those that were deleted since. */
+    everWritten,
+    snapshot,
+    /** An empty snapshot wipes the store. */
+    async restore(entries: Snapshot): Promise<void> {
+      for (const { table, key } of await snapshot()) await table.delete(key);
+      for (const { table, key, value } of entries) await table.put(key, value);
+    },
+  };
+}
+
+/** The texts, and everything in them that decodes as base64. */
+export const searchableText = (texts: readonly string[]): string =>
+  texts
+    .flatMap((text) => [
+      text,
+      ...(text.match(/[\w+/]{40,}/g) ?? []).map((data) =>
+        Buffer.from(data, "base64").toString("latin1"),
+      ),
+    ])
+    .join("\n");
