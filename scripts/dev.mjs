@@ -31,7 +31,8 @@ const page = await createServer({
     proxy: {
       "/mqtt": { target, ws: true },
       "/tunnel": { target, ws: true },
-      "/moving": target,
+      "/rendezvous": target,
+      "/recovery/": target,
       "/card": target,
       "/embed": target,
       "/oembed": target,

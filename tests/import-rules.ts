@@ -33,8 +33,7 @@ const workerFilesForPages = [
   "src/worker/connect.ts",
   "src/worker/app-updates.ts",
   "src/worker/generated-names.ts",
-  "src/worker/moving/moving-code.ts",
-  "src/worker/moving/moving-secrets.ts",
+  "src/worker/devices/fetch-text.ts",
   "src/worker/static-host.ts",
   "src/worker/worker-names.ts",
 ];
@@ -55,7 +54,7 @@ const mayPageImport = (target: string, typeOnly: boolean): boolean =>
   startsWithAny(target, "src/ui/", "src/shared/", "src/locales/") ||
   workerFilesForPages.includes(target) ||
   isNaraForPages(target, typeOnly) ||
-  isOneOf(target, "solid-js", "@solidjs/router", "qr", "valibot");
+  isOneOf(target, "solid-js", "@solidjs/router", "qr", "valibot", "@noble/hashes");
 
 /**
  * The folders of each root, from the ground up. A file imports its own folder and those before it.
@@ -103,7 +102,7 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "features/game",
     "features/post",
     "features/scene",
-    "features/moving",
+    "features/devices",
     "features/settings",
     "features/friends",
     "features/home",

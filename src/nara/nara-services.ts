@@ -33,6 +33,7 @@ import { createStash, type Stash } from "./services/stash/stash.ts";
 import { trendNote } from "./services/trends/trend-names.ts";
 import { createTrends, type Trends } from "./services/trends/trends.ts";
 import { createPreferences } from "./services/user-data/preferences.ts";
+import { createRecoveryKeys } from "./services/user-data/recovery-keys.ts";
 import { createSync } from "./services/user-data/sync.ts";
 import type { ViewFeed } from "./view/view-feed.ts";
 
@@ -237,7 +238,14 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
       coordinates.service,
       stash.service,
       checkpoints.service,
-      ...listServices({ sync, preferences, social, postcards, friends }),
+      ...listServices({
+        recoveryKeys: createRecoveryKeys(identity),
+        sync,
+        preferences,
+        social,
+        postcards,
+        friends,
+      }),
       ...parts.extraServices,
       presence.service,
     ],

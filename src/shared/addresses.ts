@@ -19,7 +19,8 @@ export const addresses = {
   album: "/album",
   me: "/me",
   notebook: "/notebook",
-  bring: "/bring",
+  signIn: "/sign-in",
+  recovery: "/recovery-options",
   keep: "/keep",
   readers: "/readers/:subject",
   settings: "/settings",
@@ -63,3 +64,9 @@ export const decodeSubject = (encoded: string): string => {
     return encoded;
   }
 };
+
+/** The only path to which a page's recovery cookie is sent, relative to the app's folder. */
+export const recoveryCookiePath = (page: {
+  readonly protocol: string;
+  readonly port: string;
+}): string => `recovery/cookie/${page.port || (page.protocol === "https:" ? 443 : 80)}`;

@@ -12,7 +12,10 @@ import { encodeBase64 } from "../nara/codec/base64.ts";
 import { unknownHost } from "../nara/identity/host.ts";
 import { createNara } from "../nara/nara.ts";
 import { createNaraWebApi } from "../nara/nara-web-api.ts";
+import { recoveryCookiePath } from "../shared/addresses.ts";
 import { createBrowserMachine } from "./browser-machine.ts";
+import { fetchText } from "./devices/fetch-text.ts";
+import { createRecoveryCookie, noRecoveryCookie } from "./devices/recovery-cookie.ts";
 import { eventsAboutItself } from "./guest-memories.ts";
 import { createHost, type Host } from "./host.ts";
 import { createHostLanguage } from "./host-language.ts";
@@ -27,6 +30,7 @@ import { fetchPlazaOfConfig } from "./static-config.ts";
 import { hasServer, plazaOfStaticPage } from "./static-host.ts";
 import { createHostStorage, type HostStorage } from "./storage.ts";
 import { createVisits } from "./visits.ts";
+import { ownWorker } from "./worker-names.ts";
 
 /** The scope of a shared or a dedicated worker. */
 export type WorkerScope = Pick<WorkerGlobalScope, "addEventListener" | "crypto" | "navigator"> & {
@@ -60,6 +64,14 @@ export function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
     storage,
     store: createSoulStore(storage, texts),
     locks,
+    // An embed on the same site would be sent the cookie too, so its worker never makes these requests.
+    cookie:
+      hasServer && scope.name === ownWorker
+        ? createRecoveryCookie({
+            ...shared,
+            request: (method, body) => fetchText(recoveryCookiePath(location), method, body),
+          })
+        : noRecoveryCookie,
     time,
     maker: createNaraMaker({ ...shared, values: storage, texts }, scope.crypto.subtle, time),
     deviceGib: (scope.navigator as { readonly deviceMemory?: number }).deviceMemory,

@@ -125,7 +125,11 @@ export function createCommandHandler(
       if (!present.ok) return present;
       if (!next.ok) return next;
       const copied = await copyForRename(parts, present.value, next.value);
-      return copied.ok ? runner.changeIdentity(next.value) : copied;
+      const changed = copied.ok ? await runner.changeIdentity(next.value) : copied;
+      const nara = runner.nara();
+      // Choosing a name starts sync. If this write fails, the state of the storage says so.
+      if (changed.ok && nara.ok) await nara.value.addCookieKey();
+      return changed;
     }),
     "export-soul": inTurn(async () => {
       const present = runner.identity();
@@ -160,7 +164,8 @@ export function createCommandHandler(
       if (replaced === undefined) return refuse(texts().host.tooLate);
       return runner.changeIdentity(replaced.identity, { settings: replaced.settings });
     }),
-    "bring-here": inTurn(runner.bringHere),
+    "use-here": inTurn(runner.useHere),
+    "sign-out": inTurn(runner.signOut),
     "go-to-village": inTurn(({ village }) => runner.goToVillage(village)),
     "wrap-soul": inTurn(async ({ key }) => {
       const present = runner.identity();

@@ -66,7 +66,9 @@ export const commands = {
    */
   "bring-back-replaced": takes(v.object({ id: v.optional(text) })).returns<void>(),
   /** Runs the nara here again that another device has taken over. */
-  "bring-here": takes(nothing).returns<void>(),
+  "use-here": takes(nothing).returns<void>(),
+  /** Removes the recovery cookie and all stored data from this device. */
+  "sign-out": takes(nothing).returns<void>(),
   /** Brings the nara to the village of a website, or back to its plaza if that is "". */
   "go-to-village": takes(v.object({ village: text })).returns<void>(),
   /** Encrypts the soul for another device that knows the link code. */

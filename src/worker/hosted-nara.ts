@@ -11,6 +11,7 @@ import type { Visits } from "./visits.ts";
 
 type MethodsUsedByHost =
   | ("start" | "stop" | "view" | "watch")
+  | ("syncNow" | "addCookieKey" | "unsubscribePush")
   | ("stopWithoutChau" | "life")
   | ("setMemory" | "setTransport")
   | ("memories" | "remember" | "recall" | "checkpoints")

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { msOf } from "../nara/base/nanoseconds.ts";
-import { accept, refuse } from "../nara/base/outcome.ts";
+import { refuse } from "../nara/base/outcome.ts";
 import { newSyncEvent } from "../nara/events/sync-event.ts";
 import { bindSoul, formatSoul } from "../nara/identity/soul.ts";
 import { sampleNeighbour } from "../ui/testing/sample-view.ts";
@@ -140,7 +140,7 @@ test("no nara is created for a person who brings one, until the person wants a n
   const page = host.open();
   page.send({ ...hello, bringsNara: true });
   await host.pass(20);
-  expect(stateOf(page)).toEqual({ status: "no-nara" });
+  expect(stateOf(page)).toEqual({ status: "no-nara", reason: "requested" });
   expect(profile.values.stored.has("soul")).toBe(false);
   expect(await ask(host, page, "start-anew", {})).toEqual(accepted);
   expect(stateOf(page)).toMatchObject({ status: "running" });
@@ -417,9 +417,9 @@ test("a nara that was opened on another device rests here, until the person brin
   expect(host.naras.first().calls).toEqual(["start", "stop without chau"]);
   expect(other.naras.all).toEqual([]);
   expect(await ask(host, page, "play", ["bob", "rock"])).toMatchObject({
-    refusal: "zorro is on another device now. Bring it back first.",
+    refusal: "zorro is open on another device. Choose “Use here” first.",
   });
-  expect(await ask(host, page, "bring-here", {})).toEqual(accepted);
+  expect(await ask(host, page, "use-here", {})).toEqual(accepted);
   expect(stateOf(page)).toMatchObject({ status: "running" });
   expect(host.naras.running().map((nara) => nara.life())).toEqual([host.naras.first().life()]);
 });
@@ -469,4 +469,29 @@ test("a host that rests lets another one of this browser run the nara after its 
   page.send({ type: "leaving" });
   await host.pass(100);
   expect(other.naras.running()).toHaveLength(1);
+});
+
+test("a nara that was offline syncs before it leaves to another device", async () => {
+  const host = createTestHost();
+  await visit(host);
+  const nara = host.naras.first();
+  nara.change({ sync: { state: "offline", isEnabled: true, syncedAtMs: undefined } });
+  nara.openOnOtherDevice();
+  await host.pass(20);
+  expect(nara.calls).toEqual(["start", "sync", "stop without chau"]);
+});
+
+test("another device can unwrap a soul only with the right code", async () => {
+  const [from, to] = [
+    createTestHost(createProfile({ soul: { soul: zorroSoul, name: "zorro" } })),
+    createTestHost(),
+  ];
+  const wrapped = await ask(from, await visit(from), "wrap-soul", { key: "right" });
+  if (!wrapped.ok) throw new Error(wrapped.refusal);
+  const page = await visit(to);
+  const unwrap = (key: string) => ask(to, page, "unwrap-soul", { key, wrappedSoul: wrapped.value });
+  expect(await unwrap("wrong")).toMatchObject({ ok: false });
+  expect(await unwrap("right")).toMatchObject({
+    value: { soul: zorroSoul, name: "zorro", same: false },
+  });
 });

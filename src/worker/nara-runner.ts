@@ -14,6 +14,7 @@ import type { Identity } from "../nara/identity/identity.ts";
 import { isGeneratedName } from "../nara/identity/names.ts";
 import { inviterIn } from "../nara/services/friends/invitation.ts";
 import type { NaraViewDelta } from "../nara/view/view-parts.ts";
+import type { RecoveryCookie, RestoreError } from "./devices/recovery-cookie.ts";
 import { exportEvents, importEvents } from "./event-files.ts";
 import { type HostedNara, howToApply, type NaraMaker, startSettings } from "./hosted-nara.ts";
 import {
@@ -44,6 +45,7 @@ export interface NaraRunnerParts {
   readonly storage: HostStorage;
   readonly store: SoulStore;
   readonly locks: Locks;
+  readonly cookie: RecoveryCookie;
   /** A promise, because it takes time to find out which cryptography the browser supports. */
   readonly maker: Promise<NaraMaker>;
   /** Memory of the device, GiB, rounded; undefined if the browser does not say it. */
@@ -56,8 +58,9 @@ export interface NaraRunnerParts {
 export interface NaraRunner {
   state(): HostState;
   /**
-   * Starts the stored nara if it was not started yet. If none is stored, it creates one, unless the
-   * person brings one. If the copy is of this nara, the nara continues with its life and memories.
+   * Starts the stored nara if it was not started yet. If none is stored, it tries the recovery cookie,
+   * and then creates one, unless the person brings one.
+   * If the copy is of this nara, the nara continues with its life and memories.
    */
   start(hello: StartingHello): void;
   /** Says chau before it returns, because the worker may end now. Then disconnects and unlocks. */
@@ -74,7 +77,9 @@ export interface NaraRunner {
    */
   changeIdentity(next: Identity, continuation?: Continuation): Promise<Outcome<void>>;
   /** Runs the nara here again that another device has taken over. Call it inside `inTurn` only. */
-  bringHere(): Promise<Outcome<void>>;
+  useHere(): Promise<Outcome<void>>;
+  /** Stops the nara, and deletes the cookie and all stored data. Call it inside `inTurn` only. */
+  signOut(): Promise<Outcome<void>>;
   /**
    * Brings the nara to the village of a website, or back to its plaza if that is "". Back on its plaza,
    * it has its earlier memories, and none from the village. Call it inside `inTurn` only.
@@ -107,7 +112,8 @@ interface VillageVisit {
 
 type Phase =
   | { readonly is: "stopped" }
-  | { readonly is: "no-nara" }
+  | { readonly is: "signed-out" }
+  | { readonly is: "no-nara"; readonly reason: "requested" | RestoreError }
   | { readonly is: "soul-unreadable"; readonly stored: string; readonly why: string }
   | { readonly is: "elsewhere"; readonly identity: Identity; readonly stopWaiting: Cancel }
   | {
@@ -130,9 +136,12 @@ type Running = Extract<Phase, { is: "running" }>;
 
 /** How long a nara may take to say chau and disconnect. */
 const stopTimeoutMs = 3000;
+/** How long a replaced nara may take to upload its last changes. It may have to reconnect its tunnel. */
+const finalSyncTimeoutMs = 10_000;
+const maxRestoreDelayMs = 15_000;
 
 export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
-  const { clock, random, store, locks, texts } = parts;
+  const { clock, random, store, locks, cookie, texts } = parts;
   const queue = createWorkQueue((why) => parts.log({ level: "error", service: "host", text: why }));
   let phase: Phase = { is: "stopped" };
   let isStarted = false;
@@ -141,6 +150,8 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
   let invitedBy: string | undefined;
   /** Counts stops. Asynchronous work compares it, because it must not start a nara after a stop. */
   let stops = 0;
+  /** The id of the nara that the recovery cookie has restored. */
+  let restoredId: string | undefined;
 
   const enter = (next: Phase): void => {
     phase = next;
@@ -154,6 +165,30 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     (await lockOf(one)) === (await lockOf(other));
 
   const load = (): Promise<LoadedIdentity> => loadIdentity(store, random, texts());
+
+  /** No nara is born while there may be a cookie, because the newborn's cookie would overwrite it. */
+  const restoreAndRun = async (
+    hello: StartingHello,
+    stopsBefore: number,
+    retryDelayMs = 1000,
+  ): Promise<void> => {
+    if ((await store.read()).is !== "none") return runStored(stopsBefore, hello.copy);
+    const restored = await cookie.restore();
+    if (stopsBefore !== stops) return;
+    if (restored.ok) {
+      restoredId = restored.value?.id;
+      if (restored.value !== undefined) await store.writeIfNone(namedSoulOf(restored.value));
+      else if (hello.bringsNara) return enter({ is: "no-nara", reason: "requested" });
+      return runStored(stopsBefore, hello.copy);
+    }
+    const waiting: Phase = { is: "no-nara", reason: restored.refusal };
+    enter(waiting);
+    const retry = async (): Promise<void> => {
+      if (phase === waiting)
+        await restoreAndRun(hello, stopsBefore, Math.min(2 * retryDelayMs, maxRestoreDelayMs));
+    };
+    clock.after(retryDelayMs, () => void queue.run(retry));
+  };
 
   /** Runs the stored nara. If another host runs it, waits until that host ends. */
   const runStored = async (stopsBefore: number, copy?: NaraCopy): Promise<void> => {
@@ -211,7 +246,11 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     }
     // Deletes replaced souls that nobody wanted back.
     void recentlyReplaced(store, msOf(clock.nowNs()));
-    const watches = [nara.watch(parts.onDelta), nara.outbox.onChange(parts.onState)];
+    const watches = [
+      nara.watch(parts.onDelta),
+      nara.outbox.onChange(parts.onState),
+      cookie.follow(nara),
+    ];
     const stopWatching = (): void => {
       for (const cancel of watches) cancel();
     };
@@ -241,13 +280,38 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     if (!isRunning(nara)) return;
     old.stopWatching();
     enter({ is: "on-other-device", identity, continuation, unlock });
+    // The device may have been offline until now. The other one pulls when it gets its tunnel back.
+    const { state } = nara.view().sync;
+    if (state === "syncing" || state === "offline")
+      await waitAtMost(clock, finalSyncTimeoutMs, nara.syncNow());
     await waitAtMost(clock, stopTimeoutMs, nara.stopWithoutChau());
   };
 
-  const bringHere = async (): Promise<Outcome<void>> => {
+  const useHere = async (): Promise<Outcome<void>> => {
     const old = phase;
     if (old.is === "on-other-device") await run(old.identity, old.unlock, stops, old.continuation);
     return accept(undefined);
+  };
+
+  const signOut = async (): Promise<Outcome<void>> => {
+    const [old, stopsBefore] = [phase, stops];
+    if (!("unlock" in old)) return refuse(whyNoNara(old, texts()));
+    // Only the server can delete the cookie. If it stayed, it would sign the next visitor in.
+    if (!(await cookie.remove())) return refuse(texts().host.signOutOffline);
+    if (old.is === "running") {
+      // Pages also cancel the browser's subscription, so a failure only leaves a dead entry at the server.
+      await waitAtMost(clock, stopTimeoutMs, old.nara.unsubscribePush());
+      if (stopsBefore === stops) await stopNara(old);
+    }
+    const isCleared = await parts.storage.clear();
+    const result = isCleared ? accept(undefined) : refuse(texts().host.signOutFailed);
+    if (stopsBefore !== stops) return result;
+    if (isCleared) {
+      old.unlock();
+      enter({ is: "signed-out" });
+      enter({ is: "no-nara", reason: "requested" });
+    } else await run(old.identity, old.unlock, stopsBefore);
+    return result;
   };
 
   const goToVillage = async (village: string): Promise<Outcome<void>> => {
@@ -304,6 +368,9 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
       if (old.is === "running") await stopNara(old, isSame);
       if (!keepsLock) old.unlock();
     }
+    // The next nara sets its own cookie once it syncs, which also repairs a failure of this request.
+    if (replaced !== undefined || (old.is === "no-nara" && old.reason === "not-found"))
+      void cookie.remove();
     // The server remembers villages by name, and a renamed nara wants to stay in its own.
     invitedBy = replaced?.name ?? invitedBy;
     await run(next, unlock, stopsBefore, continuation);
@@ -362,7 +429,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
   };
 
   return {
-    state: () => stateOf(phase, parts.storage.state()),
+    state: () => stateOf(phase, parts.storage.state(), restoredId),
 
     start: (hello) => {
       if (isStarted) return;
@@ -370,12 +437,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
       origin = hello.origin;
       invitedBy = inviterIn(hello.invitation);
       const stopsBefore = stops;
-      void queue.run(async () => {
-        const waitsForNara = hello.bringsNara && (await store.read()).is === "none";
-        if (stopsBefore !== stops) return;
-        if (waitsForNara) enter({ is: "no-nara" });
-        else await runStored(stopsBefore, hello.copy);
-      });
+      void queue.run(() => restoreAndRun(hello, stopsBefore));
     },
 
     stop: async () => {
@@ -399,7 +461,8 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
       "identity" in phase ? accept(phase.identity) : refuse(whyNoNara(phase, texts())),
     inTurn: queue.run,
     changeIdentity,
-    bringHere,
+    useHere,
+    signOut,
     goToVillage,
     copy: async () => (phase.is === "running" ? copyOf(phase) : undefined),
     restart,
@@ -413,12 +476,14 @@ function whyNoNara(phase: Phase, { host }: Texts): string {
   return phase.is === "soul-unreadable" || phase.is === "no-nara" ? host.noNara : host.starting;
 }
 
-function stateOf(phase: Phase, storage: StorageState): HostState {
+function stateOf(phase: Phase, storage: StorageState, restoredId: string | undefined): HostState {
   switch (phase.is) {
     case "stopped":
       return { status: "starting" };
     case "no-nara":
-      return { status: "no-nara" };
+      return { status: "no-nara", reason: phase.reason };
+    case "signed-out":
+      return { status: "signed-out" };
     case "soul-unreadable":
       return { status: "soul-unreadable", stored: phase.stored, why: phase.why };
     case "elsewhere":
@@ -432,6 +497,7 @@ function stateOf(phase: Phase, storage: StorageState): HostState {
         view: phase.nara.view(),
         settings: phase.settings,
         storage,
+        isRestored: phase.identity.id === restoredId,
         village: phase.villageVisit?.village ?? "",
       };
   }

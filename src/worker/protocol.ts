@@ -24,6 +24,7 @@ import type { Outcome } from "../nara/base/outcome.ts";
 import type { EarlierLife } from "../nara/services/presence/own-state.ts";
 import type { NaraView, NaraViewDelta } from "../nara/view/view-parts.ts";
 import type { CommandInputs, CommandName } from "./commands.ts";
+import type { RestoreError } from "./devices/recovery-cookie.ts";
 import type { KeptPostcard } from "./outbox.ts";
 import type { Settings } from "./settings.ts";
 import type { StorageState } from "./storage.ts";
@@ -146,9 +147,13 @@ export type HostState =
       readonly storage: StorageState;
       /** The village of a website to which the person has brought the nara; "" for none. */
       readonly village: string;
+      /** This host has restored the nara with the recovery cookie. */
+      readonly isRestored?: boolean;
     }
-  /** There is no nara yet. The person brings one from another device, or wants a new one. */
-  | { readonly status: "no-nara" }
+  /** There is no nara yet. The user signs in, or asks for a new one. `requested`: by `bringsNara`. */
+  | { readonly status: "no-nara"; readonly reason: "requested" | RestoreError }
+  /** Pages must delete what they have stored. It is followed by `no-nara`. */
+  | { readonly status: "signed-out" }
   /** The stored soul cannot be read. Nothing is overwritten until the person decides. */
   | { readonly status: "soul-unreadable"; readonly stored: string; readonly why: string }
   /** Another host of this browser profile runs this nara. */

@@ -33,6 +33,8 @@ export interface HostStorage extends KeyValues, DeviceStore {
   check(): Promise<void>;
   /** Stores all that is in memory, also if it was deleted. */
   storeAgain(): Promise<void>;
+  /** Deletes everything, in one transaction. Resolves with false if that fails. */
+  clear(): Promise<boolean>;
 }
 
 export const soulKey = "soul";
@@ -146,7 +148,22 @@ export function createHostStorage(database: Database): HostStorage {
       defer(key, change(await read(key).catch(() => undefined)));
     });
 
+  const clear = async (): Promise<boolean> => {
+    try {
+      if (!isVolatile())
+        await database.write((await database.list("")).map(([key]) => [key, undefined]));
+    } catch {
+      return false;
+    }
+    memory.clear();
+    dirty.clear();
+    seenSoul = undefined;
+    if (!isVolatile()) enter("working");
+    return true;
+  };
+
   return {
+    clear: () => inTurn(clear),
     get: (key) => inTurn(() => read(key)),
     set: (key, value) => update(key, () => value),
     update,

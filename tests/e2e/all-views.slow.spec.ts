@@ -86,7 +86,15 @@ test("axe finds no violation in the settings and the sheets of my nara", async (
     await checkSheet(page, addressOf("hood", tab));
     await closeSheet(page);
   }
-  const views: readonly ViewName[] = ["album", "notebook", "about", "bring", "readers", "postcard"];
+  const views: readonly ViewName[] = [
+    "album",
+    "notebook",
+    "about",
+    "signIn",
+    "recovery",
+    "readers",
+    "postcard",
+  ];
   for (const view of views) {
     await checkSheet(page, addressOf(view, "example.org"));
     await closeSheet(page);

@@ -75,11 +75,11 @@ test("an invited newcomer joins the village of its friend, and returns to it", a
   await expect(ben.getByText("Your nara lives in village 2 of")).toBeVisible();
 
   await openView(ben, "/settings");
-  await ben.getByText("Move to another device", { exact: true }).click();
-  const movingCode = await ben.locator(".moving-code code").textContent();
+  await ben.getByText("Add a device", { exact: true }).click();
+  const linkCode = await ben.locator(".link-code code").textContent();
   const tablet = await newPhone(browser);
-  await tablet.goto(`${server.url}/bring#${movingCode?.replaceAll(" ", "")}`);
-  await tablet.getByRole("button", { name: /^Bring .* here$/ }).click();
+  await tablet.goto(`${server.url}/sign-in#${linkCode?.replaceAll(" ", "")}`);
+  await tablet.getByRole("button", { name: /^Continue as .*$/ }).click();
   await naraNameOn(tablet);
   await expectVillage(tablet, 2);
 

@@ -22,17 +22,17 @@ async function save(page: Page): Promise<void> {
 }
 
 async function moveToPhone(page: Page, browser: Browser): Promise<Page> {
-  const code = await page.locator(".moving-code code").textContent();
+  const code = await page.locator(".link-code code").textContent();
   const phone = await browser.newPage();
-  await phone.goto(`${server.url}/bring#${code?.replaceAll(" ", "")}`);
-  await phone.getByRole("button", { name: `Bring ${name} here` }).click();
+  await phone.goto(`${server.url}/sign-in#${code?.replaceAll(" ", "")}`);
+  await phone.getByRole("button", { name: `Continue as ${name}` }).click();
   return phone;
 }
 
 async function openMove(page: Page): Promise<void> {
   await page.keyboard.press("Escape");
   await openView(page, "/settings");
-  await page.getByText("Move to another device", { exact: true }).click();
+  await page.getByText("Add a device", { exact: true }).click();
 }
 
 test("a note that no friend keeps is there at the next visit, and new friends get it", async ({
@@ -68,7 +68,6 @@ test("a draft can be copied after the nara has moved to another device", async (
   browser,
 }) => {
   await openMove(page);
-  await expect(page.getByText("Your notebook has unsaved text")).toBeVisible();
   const phone = await moveToPhone(page, browser);
   await expect(page.getByLabel("Unsaved text of your notebook")).toHaveValue("milk");
   await expectQuestionBeforeClosing(page);

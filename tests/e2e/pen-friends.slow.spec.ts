@@ -118,10 +118,10 @@ test("they become friends, write across a restart, play, and take their letters 
     await page.goto(`${server.url}/nara/${ben}/game`);
     await expect(page.getByText("Games: you won 0, lost 1, 0 drawn.")).toBeVisible();
     await openView(page, "/settings");
-    await page.getByText("Move to another device", { exact: true }).click();
-    const code = await page.locator(".moving-code code").textContent();
-    await moved.goto(`${server.url}/bring#${code?.replaceAll(" ", "")}`);
-    await button(moved, `Bring ${ana} here`).click();
+    await page.getByText("Add a device", { exact: true }).click();
+    const code = await page.locator(".link-code code").textContent();
+    await moved.goto(`${server.url}/sign-in#${code?.replaceAll(" ", "")}`);
+    await button(moved, `Continue as ${ana}`).click();
     await expect(moved.locator("[data-me]").first()).toHaveText(ana);
   });
   await openView(moved, `/letters/${ben}`);

@@ -85,7 +85,7 @@ test("shared text becomes a draft without a connection, and is not sent", async 
   await expect(send).toBeEnabled();
 });
 
-test("a later visit reminds once to save the soul", async ({ launchOptions }) => {
+test("a visit on the second day offers recovery once", async ({ launchOptions }) => {
   const server = await startServer("--residents", "1");
   const page = await browser.newPage();
   await visitAfterBirth(page, server.url);
@@ -96,12 +96,11 @@ test("a later visit reminds once to save the soul", async ({ launchOptions }) =>
   const later = await browser.newPage();
   await later.clock.install({ time: Date.now() + 24 * 3_600_000 });
   await visit(later, server.url);
-  const reminder = later.getByText("the browser may delete your nara");
-  await later.getByRole("button", { name: "Save a backup" }).click();
-  await expect(
-    later.getByRole("dialog").getByRole("button", { name: "Save a backup" }),
-  ).toBeVisible();
-  await expect(reminder).toHaveCount(0);
+  await later.getByRole("button", { name: "Set up recovery" }).click();
+  await expect(later.getByRole("button", { name: "Show recovery link" })).toBeVisible();
+  // Passkeys cannot work at an IP address.
+  await expect(later.getByRole("button", { name: "Create a passkey" })).toHaveCount(0);
+  await expect(later.getByText("Set up recovery")).toHaveCount(0);
   await server.stop();
 });
 

@@ -10,7 +10,7 @@ import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { createSystemRandom } from "../../src/adapters/random.ts";
 import { connectToServer, socketUrl } from "../../src/adapters/server-connection.ts";
 import { createNara, type LibraryNara, type Outcome } from "../../src/index.ts";
-import { maxParcelBytes } from "../../src/nara/base/limits.ts";
+import { maxWrappedSoulBytes } from "../../src/nara/base/limits.ts";
 import { mintIdentity } from "../../src/nara/identity/identity.ts";
 import { createNara as createAnyNara, type Nara } from "../../src/nara/nara.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
@@ -147,7 +147,7 @@ export function clusterStory({ villages, villageSize, signal, waitsForBoot }: Cl
   });
 
   test("a nara that moves is left at one server, and is fetched once at any", async () => {
-    const [path, body] = [`/moving/${"a".repeat(32)}`, randomBytes(maxParcelBytes)];
+    const [path, body] = [`/rendezvous/${"a".repeat(64)}`, randomBytes(maxWrappedSoulBytes)];
     expect((await fetch(proxy.url + path, { method: "PUT", body })).status).toBe(201);
     const answers = await Promise.all(relays.map(({ server }) => ask(server, path)));
     expect(answers.map(({ status }) => status).toSorted()).toEqual([200, 204]);

@@ -37,7 +37,7 @@ const quiet = await serverForFile(`--residents 3 --quiet-hours ${timeIn(-1)}-${t
 const secure = await serverForFile(`--tls-cert ${certFile} --tls-key ${keyFile}`);
 const joined = await serverForFile(`--plaza ${broker.tcpUrl} --residents 1`);
 const apiPort = apiPortsOf(server)[0] ?? 0;
-const parcel = `PUT /moving/${"0".repeat(32)} HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 9\r\n\r\n`;
+const upload = `PUT /rendezvous/${"0".repeat(64)} HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 9\r\n\r\n`;
 
 test.concurrent("connections that stop half-way are closed, but quiet streams stay open", async ({
   expect,
@@ -48,7 +48,7 @@ test.concurrent("connections that stop half-way are closed, but quiet streams st
     [server.port, ""],
     [server.port, getText("/").slice(0, -2)],
     [server.port, getText("/healthz")],
-    [server.port, `${parcel}half`],
+    [server.port, `${upload}half`],
     [server.port, upgradeText("/mqtt")],
     [server.mqttPort, ""],
     [server.mqttPort, "\x10\x20\x00"],

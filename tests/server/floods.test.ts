@@ -54,15 +54,15 @@ const ping = Buffer.from([0xc0, 0]);
 const small = publishBytes(chatTopic, "x");
 const large = publishBytes(chatTopic, "x".repeat(60_000));
 const listen = subscribeBytes("nara/#");
-const parcel = (index: number): string =>
-  `PUT /moving/${String(index).padStart(32, "0")} HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 900000\r\n\r\n`;
+const upload = (index: number): string =>
+  `PUT /rendezvous/${String(index).padStart(64, "0")} HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 1024\r\n\r\n`;
 
 /** No attacker reads its answers, or closes its side when the server does. */
 const floods: [string, keyof typeof ports, number, (index: number) => Piece][] = [
   ["nothing", "page", 1500, () => ""],
   ["nothing", "tcp", 600, () => ""],
   ["half a head", "page", 300, () => getText("/").slice(0, -2)],
-  ["half a parcel", "page", 80, (index) => bytesOf(parcel(index), Buffer.alloc(400_000))],
+  ["half an upload", "page", 80, (index) => bytesOf(upload(index), Buffer.alloc(500))],
   ["garbage", "page", 100, () => randomBytes(20_000)],
   ["garbage", "tcp", 100, () => bytesOf(overTcp, randomBytes(20_000))],
   ["garbage", "api", 100, () => randomBytes(20_000)],
@@ -142,7 +142,7 @@ test.each(floods)(
 
 test.each([
   ["a head", "page", bytesOf(getText("/", `X: ${"x".repeat(1000)}\r\n`))],
-  ["a parcel", "page", bytesOf(parcel(999), Buffer.alloc(1000))],
+  ["an upload", "page", bytesOf(upload(999), Buffer.alloc(1000))],
   ["a frame", "page", bytesOf(overWebSocket, frame(large).subarray(0, 1000))],
   ["a packet", "tcp", bytesOf(overTcp, large.subarray(0, 1000))],
 ] as const)("others are served while %s arrives in pieces of one byte", async (_, port, bytes) => {
@@ -172,11 +172,11 @@ test("a request in pieces of one byte is answered", async () => {
 test("connections that are reset at any moment do not end the process", async () => {
   const from = newAttacker();
   const starts = [getText(script), upgradeText("/nothing"), upgradeText("/tunnel"), overWebSocket];
-  for (const start of [...starts, parcel(998), getText("/embed/alice/news")]) {
+  for (const start of [...starts, upload(998), getText("/embed/alice/news")]) {
     for (const moment of ["connect", "data"]) {
       const socket = rawSocket(server.port, from);
       socket.write(start);
-      if (moment === "data" && start === parcel(998)) socket.end();
+      if (moment === "data" && start === upload(998)) socket.end();
       socket.once(moment, () =>
         socket.writableEnded ? socket.destroy() : socket.resetAndDestroy(),
       );

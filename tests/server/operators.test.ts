@@ -23,7 +23,7 @@ const newFolder = foldersForFile();
 const village = "/mqtt/blog.example";
 const keepsSouls = { without: ["--souls"] };
 const soon = (check: () => unknown) => vi.waitFor(check, { timeout: 60_000, interval: 25 });
-const newPlace = (): string => `/moving/${randomBytes(16).toString("hex")}`;
+const newPlace = (): string => `/rendezvous/${randomBytes(32).toString("hex")}`;
 const soulOf = (name: string): string => formatSoul(bindSoul(new Uint8Array(32).fill(1), name));
 
 async function relayForTest(line: string, more: StartSettings = {}) {
@@ -49,7 +49,7 @@ describe("the data folder", () => {
   test.each([
     ["SIGTERM", "", ".nara"],
     ["SIGKILL", "--data-dir deep/data", "deep"],
-  ] as const)("souls, names and parcels survive %s", async (signal, option, folder) => {
+  ] as const)("souls, names and wrapped souls survive %s", async (signal, option, folder) => {
     const [cwd, place] = [newFolder(), newPlace()];
     const start = () => relayForTest(`--residents 1 ${option}`, { cwd, ...keepsSouls });
     const before = await start();
@@ -155,12 +155,12 @@ describe("a write that fails half-way", () => {
     expect(Object.keys(filesIn(cwd)).join()).not.toContain(".part");
   });
 
-  test("leaves the store as it was, and the sender of a parcel is told", async () => {
+  test("leaves the store as it was, and the sender of a wrapped soul is told", async () => {
     const [folder, small, large] = [newFolder(), newPlace(), newPlace()];
     const server = await serverForTest(`--data-dir ${folder}`, { wrapper });
     expect(await statusAt(server, small, { method: "PUT", body: "sealed" })).toBe(201);
     const before = filesIn(folder);
-    expect(await statusAt(server, large, { method: "PUT", body: randomBytes(9000) })).toBe(503);
+    expect(await statusAt(server, large, { method: "PUT", body: randomBytes(1000) })).toBe(503);
     expect(filesIn(folder)).toEqual(before);
     expect(await statusAt(server, large)).toBe(204);
     expect((await ask(server, small)).text).toBe("sealed");

@@ -1,4 +1,4 @@
-/** What the page's port answers: files, link previews, frames, cards, news and parcels. */
+/** What the page's port answers: files, link previews, frames, cards, news and the rendezvous. */
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -218,10 +218,10 @@ test("the news of an embedded nara tell any website when it comes and goes", asy
   news.close();
 });
 
-const newPlace = (): string => `/moving/${randomBytes(16).toString("hex")}`;
+const newPlace = (): string => `/rendezvous/${randomBytes(32).toString("hex")}`;
 
-test("a parcel can be fetched once, by a script but not by a link", async () => {
-  const [place, body] = [newPlace(), randomBytes(900_000)];
+test("a wrapped soul can be fetched once, by a script but not by a link", async () => {
+  const [place, body] = [newPlace(), randomBytes(200)];
   expect(await statusAt(server, place)).toBe(204);
   expect(await statusAt(server, place, { method: "PUT", body })).toBe(201);
   expect(await statusAt(server, place, { method: "PUT", body: "another" })).toBe(409);
@@ -238,9 +238,9 @@ test("a parcel can be fetched once, by a script but not by a link", async () => 
   expect(await statusAt(server, place)).toBe(204);
 });
 
-test("a huge parcel is refused before it is sent, and half a parcel is not kept", async () => {
+test("a large body is refused before it is sent, and half a body is not kept", async () => {
   const place = newPlace();
-  const huge = { method: "PUT", headers: { "content-length": "50000000" } };
+  const huge = { method: "PUT", headers: { "content-length": "2000" } };
   expect(await statusAt(server, place, huge)).toBe(413);
   const socket = rawSocket(server.port);
   socket.end(`PUT ${place} HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 10\r\n\r\nhalf`);

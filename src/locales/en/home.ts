@@ -132,7 +132,7 @@ export const install = {
   showHow: "Show me how",
   decline: "No, thanks",
   howToOnIos:
-    "To put your nara on the home screen, tap Share, then “Add to Home Screen”. The new app asks for a code: copy it here from Me › Settings › Move to another device.",
+    "To put your nara on the home screen, tap Share, then “Add to Home Screen”. If the new app asks for a code, copy it here from Me › Settings › Add a device.",
 };
 
 /** The notice that says why the nara is not stored. */

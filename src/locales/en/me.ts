@@ -1,4 +1,4 @@
-/** The page about my nara, its notebook, its moves, and the help. */
+/** The page about my nara, its notebook, and the help. */
 
 /** The page about my nara. */
 export const me = {
@@ -47,99 +47,6 @@ export const notebook = {
       : `Your nara keeps ${owners === 1 ? "a note" : `${owners} notes`} for others, too.`,
 };
 
-/** Moving a nara between devices, and the pages that are shown while it is somewhere else. */
-export const moving = {
-  code: {
-    label: "Code",
-    invalid: "A code has 20 letters and digits.",
-    scan: "Scan",
-    camera: "Camera",
-    noCamera: "The camera cannot be used. Type the code instead.",
-    picture: "QR code for the other device",
-  },
-  away: {
-    onlyThisComputer: <Part>(host: string, command: Part) => [
-      `A phone cannot open this page at ${host}, because this address works on this computer only. The server must run with `,
-      command,
-      ". On the phone, open the address that it prints.",
-    ],
-    scanThere:
-      "Scan this code with the other device. Your nara moves there with its memories and souvenirs.",
-    packing: "Packing…",
-    newCode: "Show a new code",
-    typeThere: (isSecondWay: boolean) =>
-      `${isSecondWay ? "Or open" : "Open"} this page on the other device, choose Me › Settings › Bring a nara here, and type this code:`,
-    warning:
-      "The code works once, for five minutes. Show it to nobody else, because anybody who has it gets your nara.",
-    enterCode:
-      "If the other device shows a code, scan or enter it here. Never enter a code from a message or a website: its sender would get your nara.",
-    send: "Send",
-    sending: "Sending your nara…",
-    sent: "Sent. Go on at the other device.",
-  },
-  here: {
-    title: "Bring your nara here",
-    scanThere:
-      "On the other device, open Me › Settings › Move to another device, and scan this code there.",
-    typeThere: "Or type this code there:",
-    enterCode: "If the other device shows a code, scan or enter it here.",
-    fetch: "Fetch",
-    looking: "Looking for your nara…",
-    nothingThere: (host: string) =>
-      `There is no nara for this code at ${host}. Take a new code, and open the same address on both devices.`,
-  },
-  arrived: {
-    title: "Arriving nara",
-    ready: (name: string) =>
-      `${name} is ready to move here. Accept it only if you started this move yourself, on your other device.`,
-    plaza: <Part>(url: Part) => ["It meets its neighbours at ", url, "."],
-    replaces: (name: string) =>
-      `It replaces ${name}. For a day, you can undo this in the settings.`,
-    accept: (name: string) => `Bring ${name} here`,
-    done: (name: string) => `${name} lives here now. Its memories and souvenirs came with it.`,
-    close: "OK",
-    souvenirsNotStored: "Its souvenirs could not be stored here. They are still there.",
-  },
-  /** Instead of the same texts above, if the nara comes from a website. */
-  kept: {
-    title: "Keep this creature",
-    nothingThere: "The creature did not arrive. Choose “Keep this creature” on the website again.",
-    ready: (name: string) =>
-      `${name} can live on this page from now on. Keep it only if you chose “Keep this creature” on a website yourself. It keeps its name, so that website can still recognise it.`,
-    accept: (name: string) => `Keep ${name}`,
-  },
-  startAnew: "Start with a new nara",
-  noNara: {
-    introduction:
-      "A nara is a small creature that lives in your browser. While this page is open, it meets others.",
-    noneYet: "I have no nara yet",
-    stillInSafari:
-      "Your nara is still in Safari. Open it there, choose Me › Settings › Move to another device, and copy the code below the QR code. Then paste it here.",
-  },
-  otherDevice: {
-    title: "Your nara is on another device now",
-    explanation: (name: string) =>
-      `${name} lives on the device where you opened it last. When you bring it back, it stops there.`,
-    withMemories: "Bring it back with its memories",
-    withoutMemories: "Bring it back without new memories",
-  },
-  otherTab: {
-    title: (name: string) => `${name} runs in another tab`,
-    explanation:
-      "Your nara can run in one tab only. It continues here when you close the other tab.",
-  },
-};
-
-/** Why the server did not pass on a nara. */
-export const meetingPlace = {
-  noConnection: "The server cannot be reached. Check the connection, and try again.",
-  notSupported:
-    "The server of this page cannot pass on naras. Save a backup in the settings, and restore it on the other device.",
-  codeUsed: "This code was used already. Take a new one.",
-  tooManyFromNetwork: "Too many naras moved from this network. Try again in a few minutes.",
-  tooManyNow: "Too many naras are moving at the moment. Try again in a few minutes.",
-};
-
 /** The help. It explains nara to somebody who has never heard of it. */
 export const about = {
   whatItIs:
@@ -163,5 +70,4 @@ export const about = {
   ],
   cannotInstall:
     "This page cannot be installed as an app, because its address does not begin with https. Ask its operator for such an address.",
-  bringNara: "I already have a nara",
 };

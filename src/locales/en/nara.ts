@@ -259,7 +259,7 @@ export const host = {
   noNara: "There is no nara yet. Import a soul or create a new nara first.",
   useOtherTab: (name: string) => `${name} runs in another tab. Use that tab, or close it.`,
   closeOtherTab: (name: string) => `${name} runs in another tab. Close that tab first.`,
-  onOtherDevice: (name: string) => `${name} is on another device now. Bring it back first.`,
+  onOtherDevice: (name: string) => `${name} is open on another device. Choose “Use here” first.`,
   storedMeanwhile: "Another tab has stored a soul in the meantime, so nothing was changed here.",
 
   emptySoul: "This is not a soul, because it is empty.",
@@ -276,6 +276,10 @@ export const host = {
   tooLate: "It is too late. The old nara was deleted. Import its soul if you saved it.",
   tooManyReplaced: (most: number) =>
     `This browser keeps ${most} replaced naras already, each for a day. Bring one of them back, or try again later.`,
+  signOutOffline:
+    "Signing out needs a connection, or your nara could come back by itself. Try again when you are online, or clear this site's data and cookies in your browser.",
+  signOutFailed:
+    "Your nara could not be removed from this device. Clear this site's data in your browser.",
   badWrappedSoul: "The server sent a nara that cannot be read. Reload the page and try again.",
 
   cannotRead: "The storage of this browser cannot be read. Load the page again.",

@@ -24,8 +24,6 @@ export const settings = {
   whyBackup: "Keep your backup file private: whoever has it can be your nara.",
   saveBackup: "Save a backup",
   restore: "Restore a backup",
-  moveAway: "Move to another device",
-  bringHere: "Bring a nara here",
   startOver: "Start over",
 };
 

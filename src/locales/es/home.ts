@@ -116,7 +116,7 @@ export const install: typeof english.install = {
   showHow: "Ver cómo",
   decline: "No, gracias",
   howToOnIos:
-    "Para tener a tu nara en la pantalla de inicio, toca Compartir y luego “Añadir a pantalla de inicio”. La nueva app pide un código: cópialo aquí, en Yo › Ajustes › Mudar a otro dispositivo.",
+    "Para tener a tu nara en la pantalla de inicio, toca Compartir y luego “Añadir a pantalla de inicio”. La nueva app pide un código: cópialo aquí, en Yo › Ajustes › Añadir un dispositivo.",
 };
 
 export const storage: typeof english.storage = {

@@ -1,5 +1,6 @@
 /** All Spanish texts. */
 export * from "./common.ts";
+export * from "./devices.ts";
 export * from "./embed.ts";
 export * from "./home.ts";
 export * from "./letters.ts";

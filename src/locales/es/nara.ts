@@ -255,6 +255,10 @@ export const host: typeof english.host = {
   tooLate: "Es demasiado tarde. El nara anterior ya se borró. Importa su alma si la guardaste.",
   tooManyReplaced: (most) =>
     `Este navegador ya guarda ${most} naras reemplazados, cada uno por un día. Recupera uno o inténtalo más tarde.`,
+  signOutOffline:
+    "Para cerrar sesión hace falta conexión; si no, tu nara podría volver solo. Inténtalo cuando tengas conexión, o borra los datos y las cookies de este sitio en el navegador.",
+  signOutFailed:
+    "No se pudo quitar a tu nara de este dispositivo. Borra los datos de este sitio en el navegador.",
   badWrappedSoul:
     "El servidor envió un nara que no se puede leer. Recarga la página y vuelve a intentarlo.",
 

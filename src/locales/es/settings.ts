@@ -23,8 +23,6 @@ export const settings: typeof english.settings = {
   whyBackup: "No compartas el archivo de tu copia: quien lo tenga puede ser tu nara.",
   saveBackup: "Guardar una copia",
   restore: "Restaurar una copia",
-  moveAway: "Mudar a otro dispositivo",
-  bringHere: "Traer un nara aquí",
   startOver: "Empezar de cero",
 };
 

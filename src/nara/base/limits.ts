@@ -95,11 +95,8 @@ export const maxPostponedUnits = 4096;
  * Naras publish one at least every 300 s (docs/reference/protocol/presence-and-life.md §2).
  */
 export const newspaperWaitMs = 310_000;
-/**
- * A nara that moves to another device, as the server keeps it for a few minutes. A phone must be able to
- * send it within 10 s (`httpRequestTimeoutMs`). About 7000 events fit.
- */
-export const maxParcelBytes = 1_000_000;
+/** Base64 characters of a soul and its name, encrypted with a link code or a recovery key. */
+export const maxWrappedSoulBytes = 1024;
 
 /**
  * After this time away, the page tells a person what has happened, and residents welcome the nara back.

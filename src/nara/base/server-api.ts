@@ -6,6 +6,7 @@
  * `pats.take` are idempotent, so a request whose response was lost can be retried.
  */
 import * as v from "valibot";
+import { maxWrappedSoulBytes } from "./limits.ts";
 import type { Outcome } from "./outcome.ts";
 import type { Cancel } from "./ports.ts";
 import { keySchema, quietHoursSchema, timeSchema, tokenSchema } from "./schemas.ts";
@@ -127,7 +128,7 @@ export const apiMethods = {
   },
   /** Stores or renews a wrapped soul under the hash of its recovery key. Null deletes it. */
   "recovery.set": {
-    params: v.object({ id: sha256, wrappedSoul: v.nullable(base64(1024)) }),
+    params: v.object({ id: sha256, wrappedSoul: v.nullable(base64(maxWrappedSoulBytes)) }),
     result: empty,
   },
 

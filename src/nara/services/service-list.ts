@@ -13,12 +13,14 @@ import { createAlbum } from "./user-data/album.ts";
 import { createBackup } from "./user-data/backup.ts";
 import { createPlant } from "./user-data/plant.ts";
 import type { PreferencesService } from "./user-data/preferences.ts";
+import type { RecoveryKeysService } from "./user-data/recovery-keys.ts";
 import type { SyncService } from "./user-data/sync.ts";
 
 /** @param connected services that need other services. nara-services.ts creates them */
 export const listServices = (connected: {
   sync: SyncService;
   preferences: PreferencesService;
+  recoveryKeys: RecoveryKeysService;
   social: Social;
   postcards: Postcards;
   friends: FriendsService;
@@ -26,6 +28,7 @@ export const listServices = (connected: {
   [
     connected.sync,
     connected.preferences,
+    connected.recoveryKeys,
     connected.social.service,
     connected.postcards.service,
     connected.friends,

@@ -27,7 +27,7 @@ export const limits = {
     publishedBytes: { perSecond: 128 * kb, burst: 8 * mb },
     /** Processor time that the server needs to read its bytes. Above it, the source loses all connections. */
     readingMs: { perSecond: 300, burst: 600 },
-    /** Its part of mesh addresses, places on a plaza and parcels. */
+    /** Its part of mesh addresses, places on a plaza and link codes. */
     share: 0.75,
     /** Places of each kind that it may have, even if they are more than its share. */
     leastPlaces: 16,
@@ -74,7 +74,7 @@ export const limits = {
     lookUp: 20,
     /** An attempt to notify one device. The sender of the mail pays for it. */
     push: 50,
-    /** A picture that is drawn, or a parcel that is stored. */
+    /** A picture that is drawn, or a link code that is created. */
     file: 250,
   },
   /** Each connection. */
@@ -239,8 +239,8 @@ export const limits = {
     notified: { keptMs: 60 * minuteMs, maxEntries: 50_000 },
     /** The pair of keys with which the server signs notifications. */
     pushKeys: { keptMs: 3650 * dayMs, maxEntries: 1 },
-    /** Sealed naras that move to another device, with up to 1 MB each. */
-    parcels: { keptMs: 5 * minuteMs, maxEntries: 256 },
+    /** Wrapped souls on their way to a device that is being linked, with up to 1 KB each. */
+    rendezvous: { keptMs: 5 * minuteMs, maxEntries: 2000 },
     /** Chaus of naras that have just disappeared. */
     chaus: { keptMs: 2 * minuteMs, maxEntries: 10_000 },
   },

@@ -1,6 +1,5 @@
 /** What every `Store` must do. */
 import { describe, expect, onTestFinished, test } from "vitest";
-import { maxParcelBytes } from "../../nara/base/limits.ts";
 import type { Store, TableSpec } from "./store.ts";
 
 export interface StoreUnderTest {
@@ -53,9 +52,9 @@ export function storeAcceptance(name: string, start: () => Promise<StoreUnderTes
       }
     });
 
-    test("the largest parcel fits", async () => {
+    test("a value of 1 MB fits", async () => {
       const { table } = await open();
-      const large = Buffer.alloc(maxParcelBytes, "a pattern of 23 letters");
+      const large = Buffer.alloc(1_000_000, "a pattern of 23 letters");
       expect(await table.create("alice", large)).toBe("stored");
       expect(large.equals((await table.get("alice")) ?? one)).toBe(true);
     });

@@ -53,7 +53,7 @@ export function pageHeaders(
         workerSrc: [self],
         frameAncestors: [none],
       },
-      // The camera reads the code of a nara that moves to this device.
+      // The camera reads the link code of another device.
       permissionsPolicy: { camera: ["self"], geolocation: [], microphone: [] },
     }),
     // This sandbox gives the frame no origin, so it cannot reach what the visitor has stored here.

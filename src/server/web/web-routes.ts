@@ -1,9 +1,21 @@
 /** What the routes of the page's port share. */
-import type { Hono } from "hono";
+import type { Hono, MiddlewareHandler } from "hono";
 import type { HttpCall } from "../entry/http-server.ts";
 
 /** Each handler finds the source and the body of its request in `env`. */
 export type WebRoutes = Hono<{ Bindings: HttpCall }>;
+
+/**
+ * For private data that only the page's scripts may fetch. Anybody can upload it, so navigations are
+ * rejected: a link would offer it as a download from the operator's host name.
+ */
+export const scriptsOnly: MiddlewareHandler = async ({ req, header, body }, next) => {
+  header("content-type", "application/octet-stream");
+  header("cache-control", "no-store");
+  header("x-content-type-options", "nosniff");
+  header("cross-origin-resource-policy", "same-origin");
+  return req.header("accept")?.includes("text/html") ? body(null, 406) : next();
+};
 
 /** The size of a TLS record (RFC 8446 §5.1). */
 const pieceBytes = 16 * 1024;

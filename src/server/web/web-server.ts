@@ -6,7 +6,7 @@ import { getRequestListener } from "@hono/node-server";
 import { Hono } from "hono";
 import { WebSocketServer } from "ws";
 import { messageBounds } from "../../adapters/plaza/message-bounds.ts";
-import { maxParcelBytes } from "../../nara/base/limits.ts";
+import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
 import { copyText } from "../../nara/codec/json-reader.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
 import { maxFrameBytes } from "../../tunnel/frames.ts";
@@ -27,8 +27,9 @@ import type { VillageId } from "../plaza/village-id.ts";
 import type { Store } from "../store/store.ts";
 import { createCards } from "./cards.ts";
 import { createEmbedNews } from "./embed-news.ts";
-import { createMeetingPlaces } from "./meeting-places.ts";
 import { createPatRoute, type PatCounter } from "./pats.ts";
+import { createRecoveryRoutes } from "./recovery-routes.ts";
+import { createRendezvous } from "./rendezvous.ts";
 import { errorPage, isForEmbeds } from "./static-pages.ts";
 import type { WebRoutes } from "./web-routes.ts";
 
@@ -73,7 +74,7 @@ export function createWebServer(parts: WebServerParts): Server {
   return createHttpServer({
     sources,
     tls,
-    maxBodyBytes: maxParcelBytes,
+    maxBodyBytes: maxWrappedSoulBytes,
     upgrade: createUpgrade(parts),
     refusalOf: (request) => refusalOf(rules, request),
     answer(call) {
@@ -116,7 +117,8 @@ function createRoutes(parts: WebServerParts): WebRoutes {
   });
   routes.route("/", createEmbedNews(parts));
   routes.route("/", createPatRoute(parts));
-  routes.route("/", createMeetingPlaces(parts));
+  routes.route("/", createRendezvous(parts));
+  routes.route("/", createRecoveryRoutes(parts.store));
   routes.route("/", createCards(parts));
   routes.route("/", parts.pages);
   return routes.onError((error, { req }) => {

@@ -8,6 +8,8 @@ import type { createNaraClient, NaraConnection } from "../base/nara-client.ts";
 import { createPageContext, PageContextProvider, usePage, useTexts } from "../base/page-context.ts";
 import { InTurn } from "../components/in-turn.tsx";
 import { Part } from "../components/part.tsx";
+import { clearOnSignOut } from "../features/devices/clear-on-sign-out.ts";
+import { createTakeOver } from "../features/devices/take-over.ts";
 import { guardNote } from "../features/notebook/guard-note.ts";
 import { loadLater } from "./load-later.tsx";
 import { Views } from "./views.tsx";
@@ -21,6 +23,8 @@ const AmongReaders = loadLater((views) => views.AmongReaders);
 export const App = (props: { readonly host: NaraConnection; readonly catalogue: Catalogue }) => {
   const context = createPageContext(props.host, props.catalogue);
   guardNote(context);
+  clearOnSignOut(context);
+  createEffect(createTakeOver(context.client, document));
   return (
     <PageContextProvider.Provider value={context}>
       <Part>
@@ -51,10 +55,8 @@ const Screen = () => {
         </InTurn>
       }
     >
-      <Match when={client.host().status === "starting"}>{waking}</Match>
-      <Match when={client.host().status === "no-nara"}>
-        <NoNara />
-      </Match>
+      <Match when={["starting", "signed-out"].includes(client.host().status)}>{waking}</Match>
+      <Match when={noNara(client.host())}>{(found) => <NoNara reason={found().reason} />}</Match>
       <Match when={unreadable(client.host())}>
         {(found) => <SoulUnreadable stored={found().stored} why={found().why} />}
       </Match>
@@ -96,6 +98,7 @@ const Waking = (props: WakingProps) => {
 type HostStatus = ReturnType<ReturnType<typeof createNaraClient>["host"]>;
 
 const websiteOf = (host: HostStatus) => (host.status === "running" ? host.village : "");
+const noNara = (host: HostStatus) => (host.status === "no-nara" ? host : undefined);
 const unreadable = (host: HostStatus) => (host.status === "soul-unreadable" ? host : undefined);
 const elsewhere = (host: HostStatus) => (host.status === "elsewhere" ? host : undefined);
 const onOtherDevice = (host: HostStatus) => (host.status === "on-other-device" ? host : undefined);

@@ -2,11 +2,11 @@
 
 export { AmongReaders } from "../embed/village/among-readers.tsx";
 export { MeetReaders } from "../embed/village/meet-readers.tsx";
+export { RecoverySheet } from "../features/devices/recovery-options.tsx";
 export { Accept } from "../features/friends/accept.tsx";
 export { Invite } from "../features/friends/invite.tsx";
 export { Game } from "../features/game/game.tsx";
 export { About, Me } from "../features/me/me.tsx";
-export { BringHereSheet } from "../features/moving/bring-here.tsx";
 export { Clout } from "../features/neighbours/clout/clout.tsx";
 export { Neighbours } from "../features/neighbours/neighbours.tsx";
 export { Profile } from "../features/neighbours/profile/profile.tsx";
@@ -15,6 +15,7 @@ export { AlbumSheet } from "../features/post/album/album-sheet.tsx";
 export { Conversation } from "../features/post/letters/conversation.tsx";
 export { Post, Postcard } from "../features/post/postcards.tsx";
 export { Settings } from "../features/settings/settings.tsx";
+export { SignInSheet } from "../features/settings/sign-in.tsx";
 export { Event } from "../features/under-the-hood/event.tsx";
 export { Hood } from "../features/under-the-hood/hood.tsx";
 export {

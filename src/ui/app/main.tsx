@@ -4,14 +4,14 @@ import { connectToHost } from "../../worker/connect.ts";
 import { ownWorker } from "../../worker/worker-names.ts";
 import { isIosApp } from "../base/installer.ts";
 import { preferredLanguage, translateDocument } from "../base/page-language.ts";
+import { isSignInAddress } from "../features/devices/sign-in-link.ts";
 import { codeIn } from "../features/friends/invitation-link.ts";
-import { isBringAddress } from "../features/moving/moving-link.ts";
 import { App } from "./app.tsx";
 
 void translateDocument(window, preferredLanguage(window)).then((catalogue) => {
   const root = document.getElementById("page");
   if (root === null) return;
-  const bringsNara = isBringAddress() || isIosApp(window);
+  const bringsNara = isSignInAddress() || isIosApp(window);
   const host = connectToHost(ownWorker, bringsNara, catalogue.language, codeIn(location.hash));
   root.replaceChildren();
   render(() => <App host={host} catalogue={catalogue} />, root);

@@ -47,7 +47,8 @@ const Conversation = loadLater((views) => views.Conversation);
 const Profile = loadLater((views) => views.Profile);
 const Settings = loadLater((views) => views.Settings);
 const AlbumSheet = loadLater((views) => views.AlbumSheet);
-const BringHere = loadLater((views) => views.BringHereSheet);
+const SignIn = loadLater((views) => views.SignInSheet);
+const Recovery = loadLater((views) => views.RecoverySheet);
 const MeetReaders = loadLater((views) => views.MeetReaders);
 
 /** The later views are loaded this long after the first paint, so that they open without a delay. */
@@ -74,8 +75,9 @@ const sheets: Readonly<Record<Exclude<ViewName, PageName>, Sheet>> = {
   letters: (props) => <Conversation subject={props.subject} />,
   album: () => <AlbumSheet />,
   notebook: () => <Notebook />,
-  bring: () => <BringHere />,
-  keep: () => <BringHere isKeptGuest />,
+  recovery: () => <Recovery />,
+  signIn: () => <SignIn />,
+  keep: () => <SignIn />,
   readers: (props) => <MeetReaders website={props.subject} />,
   settings: () => <Settings />,
   hood: (props) => <Hood tab={props.subject} />,

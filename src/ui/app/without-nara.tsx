@@ -1,97 +1,68 @@
 /** The screens that are shown instead of the page while no nara runs in it. */
-import { createSignal, type JSX, onCleanup, Show } from "solid-js";
+import { type JSX, onCleanup, Show } from "solid-js";
+import type { HostState } from "../../worker/protocol.ts";
 import { isIosApp } from "../base/installer.ts";
 import { homeHref } from "../base/navigation.tsx";
 import { usePage, useTexts } from "../base/page-context.ts";
 import { Answer, createAnswer } from "../components/answer.tsx";
 import { Fold } from "../components/fields.tsx";
-import { BringHere } from "../features/moving/bring-here.tsx";
-import {
-  isBringAddress,
-  isKeepAddress,
-  takeCodeFromAddress,
-} from "../features/moving/moving-link.ts";
+import { isKeepAddress, isSignInAddress } from "../features/devices/sign-in-link.ts";
 import { UnsavedText } from "../features/notebook/unsaved-text.tsx";
 import { ImportSoul } from "../features/settings/backup.tsx";
-import { ReplacedNaras } from "../features/settings/start-over.tsx";
+import { SignIn } from "../features/settings/sign-in.tsx";
+import { SignOut } from "../features/settings/sign-out.tsx";
 
-/** Shown in a browser without a nara if the person may want to bring one from another device. */
-export const NoNara = () => {
-  const texts = useTexts("moving");
-  const isKeptGuest = isKeepAddress();
-  // Until then, the page waits for the nara also after a reload.
-  onCleanup(() => history.replaceState({ sheets: 0 }, "", homeHref));
+/** Shown in a browser without a nara if the user may have one already. */
+export const NoNara = (props: Pick<Extract<HostState, { status: "no-nara" }>, "reason">) => {
+  const { noNara: texts, kept, signIn } = useTexts("devices");
+  // The address stays until there is a nara, so that a reload does not create one.
+  onCleanup(() => isSignInAddress() && history.replaceState({ sheets: 0 }, "", homeHref));
   return (
     <main class="waking">
-      <h1>{isKeptGuest ? texts.kept.title : texts.here.title}</h1>
-      <p>{texts.noNara.introduction}</p>
-      <Show
-        when={isIosApp(window)}
-        fallback={
-          <>
-            <div class="leaf">
-              <BringHere code={takeCodeFromAddress()} isKeptGuest={isKeptGuest} />
-            </div>
-            <NewNara>{texts.startAnew}</NewNara>
-          </>
-        }
-      >
-        <NewNara>{texts.noNara.noneYet}</NewNara>
-        <div class="leaf">
-          <p>{texts.noNara.stillInSafari}</p>
-          <BringHere isOnSameDevice />
-        </div>
-      </Show>
+      <h1>{isKeepAddress() ? kept.title : "nara"}</h1>
+      <p role="status">{texts.reasons[props.reason]}</p>
+      <NewNara>{texts.startAnew}</NewNara>
+      <div class="leaf">
+        <Show when={!isKeepAddress()}>
+          <h2>{signIn.title}</h2>
+        </Show>
+        <SignIn isOnSameDevice={isIosApp(window)} />
+      </div>
     </main>
   );
 };
 
-/** Shown instead of the nara while it lives on another device. */
+/** Shown instead of the nara while it runs on another device. */
 export const OnOtherDevice = (props: { readonly name: string }) => {
   const { client } = usePage();
-  const texts = useTexts("moving");
+  const { otherDevice: texts, signOut } = useTexts("devices");
   const answer = createAnswer();
-  const code = takeCodeFromAddress();
-  const isKeptGuest = isKeepAddress() && code !== undefined;
-  const [isMoving, setMoving] = createSignal(code !== undefined);
-  // A sheet that was open does not open again when the nara is back, but a shared link does.
-  if (isBringAddress() || history.state?.sheets > 0) {
-    history.replaceState({ sheets: 0 }, "", homeHref);
-  }
   return (
     <main class="waking">
-      <h1>{texts.otherDevice.title}</h1>
+      <h1>{texts.title}</h1>
       <div class="leaf">
-        <p>{texts.otherDevice.explanation(props.name)}</p>
-        <p class="buttons">
-          <button type="button" class="primary" onClick={() => setMoving(true)}>
-            {texts.otherDevice.withMemories}
-          </button>
-          <button
-            type="button"
-            disabled={answer.busy()}
-            onClick={() => void answer.waitFor(client.ask("bring-here", {}))}
-          >
-            {texts.otherDevice.withoutMemories}
-          </button>
-        </p>
+        <p>{texts.explanation(props.name)}</p>
+        <button
+          type="button"
+          class="primary"
+          disabled={answer.busy()}
+          onClick={() => void answer.waitFor(client.ask("use-here", {}))}
+        >
+          {texts.useHere}
+        </button>
         <Answer answer={answer} />
+        <Fold title={signOut.title}>
+          <SignOut />
+        </Fold>
       </div>
       <UnsavedText />
-      <Show when={isMoving()}>
-        <div class="leaf">
-          <BringHere code={code} isKeptGuest={isKeptGuest} />
-        </div>
-      </Show>
-      <ReplacedNaras />
-      <NewNara>{texts.startAnew}</NewNara>
     </main>
   );
 };
 
 /** Shown while another tab or worker in this browser runs the nara. */
 export const Elsewhere = (props: { readonly name: string }) => {
-  const texts = useTexts("moving");
+  const texts = useTexts("devices");
   return (
     <main class="waking">
       <h1>{texts.otherTab.title(props.name)}</h1>

@@ -36,7 +36,7 @@ export const createInstaller = (page: Window): Installer => {
   createEffect(() => {
     if (!isInstalled()) return;
     page.navigator.storage?.persist?.().catch(() => {
-      // The browser may then delete the soul. The page reminds the person to save it.
+      // The browser may then delete the soul. The recovery cookie brings it back.
     });
   });
   return {

@@ -61,6 +61,8 @@ export interface NaraClient {
   readonly nowMs: () => number;
   /** Unless it is "working", the nara and all changes are only in memory. */
   readonly storage: () => StorageState;
+  /** See `HostState`. */
+  readonly isRestored: () => boolean;
   /** Resolves with the host's answer. A refusal is a sentence for a person. Never rejects. */
   ask<Name extends CommandName>(
     name: Name,
@@ -175,6 +177,7 @@ export const createNaraClient = (
     clockOffsetMs,
     nowMs: () => Date.now() + untrack(clockOffsetMs),
     storage,
+    isRestored: () => copy.host.status === "running" && copy.host.isRestored === true,
     get view() {
       if (untrack(settings) === undefined) throw notRunningYet();
       return view as NaraView;

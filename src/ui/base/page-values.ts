@@ -5,6 +5,8 @@ export interface PageValues {
   write(name: string, text: string | undefined): boolean;
   /** Writes all that was stored when this page opened, and its changes, after the browser has deleted it. */
   storeAgain(): void;
+  /** Deletes all other values, including those that other tabs wrote. */
+  clearExcept(names: readonly string[]): void;
 }
 
 const prefix = "nara-tab:";
@@ -13,13 +15,16 @@ export function createPageValues(page: {
   readonly localStorage: Pick<Storage, "getItem" | "setItem" | "removeItem">;
 }): PageValues {
   const seen = new Map<string, string | undefined>();
-  try {
-    for (const [key, text] of Object.entries(page.localStorage)) {
-      if (key.startsWith(prefix)) seen.set(key.slice(prefix.length), String(text));
+  const readAll = (): void => {
+    try {
+      for (const [key, text] of Object.entries(page.localStorage)) {
+        if (key.startsWith(prefix)) seen.set(key.slice(prefix.length), String(text));
+      }
+    } catch {
+      // Storage is denied, so nothing is stored.
     }
-  } catch {
-    // Storage is denied, so nothing is stored.
-  }
+  };
+  readAll();
   const write: PageValues["write"] = (name, text) => {
     seen.set(name, text);
     try {
@@ -39,6 +44,10 @@ export function createPageValues(page: {
       }
     },
     write,
+    clearExcept(names) {
+      readAll();
+      for (const name of seen.keys()) if (!names.includes(name)) write(name, undefined);
+    },
     storeAgain() {
       for (const [name, text] of seen) write(name, text);
     },

@@ -30,7 +30,7 @@ const first = (): HostState => {
         why: "It contains characters that no soul has.",
       };
     case "no-nara":
-      return { status: "no-nara" };
+      return { status: "no-nara", reason: "requested" };
     case "elsewhere":
       return { status: "elsewhere", name: "noisy-bear-189" };
     case "other-device":

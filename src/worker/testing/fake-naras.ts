@@ -137,6 +137,9 @@ function createFakeNara(
       postcards: () => [],
       onChange: () => () => {},
     },
+    syncNow: async () => accept(void calls.push("sync")),
+    addCookieKey: async () => accept(`cookie key of ${identity.name}`),
+    unsubscribePush: async () => accept(void calls.push("unsubscribe")),
     reachesOthers: async () => checksLeft-- > 0,
     userData: { load: async () => accept(undefined) },
     importUserData: async () => accept(undefined),
@@ -222,6 +225,7 @@ function firstView({ name, id, bondValid }: Identity, address: string): NaraView
   const sample = sampleView(0, 0);
   return {
     ...sample,
+    sync: { state: "empty", isEnabled: true, syncedAtMs: undefined },
     me: { ...sample.me, name, id, bondValid },
     plaza: { state: "connecting", address, attempt: 1 },
   };

@@ -2,6 +2,7 @@
 import type { Outcome } from "../../nara/base/outcome.ts";
 import { createVirtualClock, type VirtualClock } from "../../nara/testing/virtual-clock.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../commands.ts";
+import { noRecoveryCookie, type RecoveryCookie } from "../devices/recovery-cookie.ts";
 import { createHost, type Host } from "../host.ts";
 import { createHostLanguage } from "../host-language.ts";
 import type { Locks } from "../locks.ts";
@@ -38,6 +39,7 @@ export interface Profile {
   readonly clock: VirtualClock;
   readonly values: MemoryValues;
   readonly locks: Locks;
+  readonly cookie: RecoveryCookie;
   readonly deviceGib: number | undefined;
 }
 
@@ -49,6 +51,7 @@ export function createProfile(
     clock: createVirtualClock(),
     values: createMemoryValues(entries),
     locks: createMemoryLocks(),
+    cookie: noRecoveryCookie,
     deviceGib,
   };
 }
@@ -78,6 +81,7 @@ export function createTestHost(
     storage,
     store: createSoulStore(storage, language.texts),
     locks: profile.locks,
+    cookie: profile.cookie,
     maker: Promise.resolve(naras.maker),
     deviceGib: profile.deviceGib,
     close: () => {

@@ -68,9 +68,19 @@ test("no view throws, or lets names, keys and addresses be translated", async ({
   const neighbour = await firstNeighbourName(page);
   for (const address of [
     ...["/", "/neighbours", "/post", "/me"],
-    ...(["nara", "game", "clout", "settings", "album", "notebook", "about", "bring"] as const).map(
-      (view) => addressOf(view, neighbour),
-    ),
+    ...(
+      [
+        "nara",
+        "game",
+        "clout",
+        "settings",
+        "album",
+        "notebook",
+        "about",
+        "signIn",
+        "recovery",
+      ] as const
+    ).map((view) => addressOf(view, neighbour)),
     ...["nara", "table", "map", "events", "memory", "connection"].map((tab) =>
       addressOf("hood", tab),
     ),

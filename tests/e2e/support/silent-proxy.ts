@@ -7,11 +7,14 @@ export interface SilentProxy {
   fallSilent(): void;
   /** Closes the dead connections. New ones work. */
   recover(): void;
+  /** Returns what clients have sent since the last call. */
+  takeRequests(): string;
   stop(): void;
 }
 
 export async function startSilentProxy(serverUrl: string): Promise<SilentProxy> {
   const sockets = new Set<Socket>();
+  const requests: Buffer[] = [];
   let isSilent = false;
   const forward = (from: Socket, to: Socket): void => {
     sockets.add(from);
@@ -24,6 +27,7 @@ export async function startSilentProxy(serverUrl: string): Promise<SilentProxy> 
   };
   const proxy = createServer((client) => {
     const server = connect(Number(new URL(serverUrl).port), "127.0.0.1");
+    client.on("data", (bytes: Buffer) => requests.push(bytes));
     forward(client, server);
     forward(server, client);
   });
@@ -37,6 +41,7 @@ export async function startSilentProxy(serverUrl: string): Promise<SilentProxy> 
       closeAll();
       isSilent = false;
     },
+    takeRequests: () => Buffer.concat(requests.splice(0)).toString("latin1"),
     stop() {
       closeAll();
       proxy.close();

@@ -1,6 +1,6 @@
 /**
- * A soul lives on one device: the one that opened it last. All others must stop
- * (docs/explanation/one-device.md).
+ * A nara runs on one device at a time: the one that opened it last. All others must stop
+ * (docs/explanation/devices.md).
  *
  * | received message | what this device does |
  * |---|---|

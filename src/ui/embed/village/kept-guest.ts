@@ -8,13 +8,13 @@
  */
 import { createEffect, on, onCleanup } from "solid-js";
 import type { Cancel } from "../../../nara/base/ports.ts";
-import { newMovingCode } from "../../../worker/moving/moving-code.ts";
 import { followNews } from "../../base/follow-news.ts";
 import type { PageContext } from "../../base/page-context.ts";
 import type { CommandAnswer } from "../../components/answer.tsx";
 import { addressOfFrame } from "../../components/embed-line.ts";
-import { linkWithCode } from "../../features/moving/moving-link.ts";
-import { sendNara } from "../../features/moving/send-nara.ts";
+import { newLinkCode } from "../../features/devices/link-code.ts";
+import { linkWithSecret } from "../../features/devices/sign-in-link.ts";
+import { sendSoul } from "../../features/devices/wrapped-souls.ts";
 
 export interface KeptGuest {
   /** Opens the reader's own page. Call it during a click, because browsers allow it only then. */
@@ -58,10 +58,10 @@ export function createKeptGuest(
 
   return {
     async keep() {
-      const code = newMovingCode();
-      window.open(linkWithCode("keep", code), "_blank", "noopener");
+      const code = newLinkCode();
+      window.open(linkWithSecret("keep", code), "_blank", "noopener");
       flags.set("guest-kept", true);
-      const sending = sendNara(page, code);
+      const sending = sendSoul(page, code);
       if (!(await answer.waitFor(sending)).ok) return;
       answer.show(texts.continueInWindow(client.view.me.name));
       follow();

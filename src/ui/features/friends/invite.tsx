@@ -9,7 +9,7 @@ import { CopyButton } from "../../components/copy-button.tsx";
 import { Dialog } from "../../components/dialog.tsx";
 import { createSettingChanges, Fold, TextField } from "../../components/fields.tsx";
 import { ShareLink } from "../../components/share-nara.tsx";
-import { qrCodeOf } from "../moving/codes.tsx";
+import { qrCodeOf } from "../devices/codes.tsx";
 import { linkOfInvitation } from "./invitation-link.ts";
 import "./friends.css";
 

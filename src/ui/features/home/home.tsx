@@ -13,12 +13,14 @@ import { Hero } from "./hero.tsx";
 import { InstallOffer } from "./install/install-offer.tsx";
 import { NotificationOffer } from "./notification-offer.tsx";
 import { PlazaNotice } from "./plaza-notice.tsx";
+import { RecoveryNotices } from "./recovery-notices.tsx";
 import { UndoNotice } from "./undo-notice.tsx";
 
 export const Home = () => {
   const { client, catalogue, flags, reducedMotion, startQueue } = usePage();
   const { isSheetOpen } = useViews();
-  const isBirthShown = !flags.has("birth-shown") && !reducedMotion;
+  // A nara that the recovery cookie has restored is not born again.
+  const isBirthShown = !flags.has("birth-shown") && !client.isRestored() && !reducedMotion;
   const birth = createBirthSteps(window, isBirthShown, isSheetOpen);
   createEffect(() => {
     document.documentElement.dataset.step = birth.step();
@@ -52,6 +54,7 @@ export const Home = () => {
             <Requests requests={client.view.friends.requests.slice(-1)} />
             <UndoNotice />
             <NotificationOffer />
+            <RecoveryNotices />
             <InstallOffer />
           </div>
         </InTurn>

@@ -91,8 +91,8 @@ export const About = () => {
       <Show when={!window.isSecureContext}>
         <p class="help">{texts.cannotInstall}</p>
       </Show>
-      <Link view="bring" class="link">
-        {texts.bringNara}
+      <Link view="signIn" class="link">
+        {useTexts("devices").signIn.title}
       </Link>
     </Dialog>
   );

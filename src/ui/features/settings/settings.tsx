@@ -6,19 +6,22 @@ import { languages } from "../../../locales/catalogue.ts";
 import type { Language } from "../../../locales/languages.ts";
 import { cleanText, excessCharacters } from "../../../nara/codec/written-text.ts";
 import { nicknameLimit } from "../../../worker/protocol.ts";
+import { hasServer } from "../../../worker/static-host.ts";
 import { useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { storeLanguage } from "../../base/page-language.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Dialog } from "../../components/dialog.tsx";
 import { createSettingChanges, Fold, Select, TextField, Toggle } from "../../components/fields.tsx";
-import { BringHere } from "../moving/bring-here.tsx";
-import { MoveAway } from "../moving/move-away.tsx";
+import { AddDevice } from "../devices/add-device.tsx";
+import { RecoveryOptions } from "../devices/recovery-options.tsx";
 import { ImportSoul } from "./backup.tsx";
 import { formatMinute, parseMinute } from "./clock-time.ts";
 import { MutedNaras } from "./muted-naras.tsx";
 import { NotificationSwitch } from "./notification-switch.tsx";
 import { saveBackup } from "./save-backup.ts";
+import { SignIn } from "./sign-in.tsx";
+import { SignOut } from "./sign-out.tsx";
 import { ReplacedNaras, StartOver } from "./start-over.tsx";
 import { StorageNotice } from "./storage-notice.tsx";
 import { SyncSettings } from "./sync-settings.tsx";
@@ -27,6 +30,7 @@ import { SyncSettings } from "./sync-settings.tsx";
 export const Settings = () => {
   const page = usePage();
   const texts = useTexts("settings");
+  const devices = useTexts("devices");
   const { open } = useViews();
   const [search] = useSearchParams();
   const backup = createAnswer();
@@ -58,14 +62,22 @@ export const Settings = () => {
         <Fold title={texts.restore}>
           <ImportSoul presentName={page.client.view.me.name} onDone={() => open("home")} />
         </Fold>
-        <Fold title={texts.moveAway}>
-          <MoveAway />
-        </Fold>
-        <Fold title={texts.bringHere}>
-          <BringHere />
-        </Fold>
+        <Show when={hasServer}>
+          <Fold title={useTexts("titles").views.recovery()}>
+            <RecoveryOptions />
+          </Fold>
+          <Fold title={devices.add.title}>
+            <AddDevice />
+          </Fold>
+          <Fold title={devices.signIn.title}>
+            <SignIn onDone={() => open("home")} />
+          </Fold>
+        </Show>
         <Fold title={texts.startOver}>
           <StartOver />
+        </Fold>
+        <Fold title={devices.signOut.title}>
+          <SignOut />
         </Fold>
       </section>
     </Dialog>

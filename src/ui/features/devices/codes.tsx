@@ -3,12 +3,12 @@
 import encodeQR from "qr";
 import { BarcodeDetector } from "qr/decode.js";
 import { createSignal, type JSX, onCleanup, onMount, Show } from "solid-js";
-import { readMovingCode } from "../../../worker/moving/moving-code.ts";
 import { useTexts } from "../../base/page-context.ts";
 import { Answer, type CommandAnswer } from "../../components/answer.tsx";
 import { CopyButton } from "../../components/copy-button.tsx";
 import { TextField } from "../../components/fields.tsx";
-import "./moving.css";
+import { parseLinkCode } from "./link-code.ts";
+import "./devices.css";
 
 interface EnterOrShowCodeProps {
   readonly enter: JSX.Element;
@@ -29,11 +29,11 @@ interface ShownCodeProps {
   readonly children: JSX.Element;
 }
 
-/** Shows a moving code as a QR code, and as text for devices without a camera. */
+/** Shows a link code or a recovery link as a QR code, and as text for devices without a camera. */
 export const ShownCode = (props: ShownCodeProps) => {
-  const texts = useTexts("moving");
+  const texts = useTexts("devices");
   return (
-    <figure class="moving-code">
+    <figure class="link-code">
       <Show when={props.scanned}>
         {(scanned) => <img src={qrCodeOf(scanned())} alt={texts.code.picture} />}
       </Show>
@@ -57,13 +57,13 @@ interface CodeFormProps {
 
 /** Where a person enters the code of the other device, or scans it. */
 export const CodeForm = (props: CodeFormProps) => {
-  const texts = useTexts("moving");
+  const texts = useTexts("devices");
   const [typed, setTyped] = createSignal("");
   const [isScanning, setScanning] = createSignal(false);
 
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    const code = readMovingCode(typed());
+    const code = parseLinkCode(typed());
     if (code !== undefined) props.onCode(code);
     else props.answer.show(texts.code.invalid);
   };
@@ -114,7 +114,7 @@ const betweenPicturesMs = 150;
 
 /** Reads the QR code of the other device with the camera. */
 const CodeScanner = (props: CodeScannerProps) => {
-  const texts = useTexts("moving");
+  const texts = useTexts("devices");
   let video!: HTMLVideoElement;
   let stream: MediaStream | undefined;
   let isOpen = true;
@@ -127,7 +127,7 @@ const CodeScanner = (props: CodeScannerProps) => {
     const detector = new BarcodeDetector();
     while (isOpen) {
       const [found] = await detector.detect(video).catch(() => []);
-      const code = found && readMovingCode(found.rawValue);
+      const code = found && parseLinkCode(found.rawValue);
       if (isOpen && code !== undefined) return props.onCode(code);
       await new Promise((resolve) => setTimeout(resolve, betweenPicturesMs));
     }
@@ -145,9 +145,7 @@ const CodeScanner = (props: CodeScannerProps) => {
     }
   });
 
-  return (
-    <video class="moving-camera" ref={video} muted playsinline aria-label={texts.code.camera} />
-  );
+  return <video class="link-camera" ref={video} muted playsinline aria-label={texts.code.camera} />;
 };
 
 const stopCamera = (stream: MediaStream | undefined): void => {

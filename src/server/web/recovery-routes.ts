@@ -1,0 +1,76 @@
+/**
+ * Returns wrapped souls to devices that have no soul yet, and manages the recovery cookie
+ * (docs/explanation/devices.md). Its key passes through these handlers, and is never stored or logged.
+ *
+ * | request | response |
+ * |---|---|
+ * | `GET /recovery/souls/ID` | the wrapped soul; 410 if there is none |
+ * | `PUT /recovery/cookie/PORT` | 204, and sets or renews the cookie with the key in the body |
+ * | `POST /recovery/cookie/PORT` | the key and its wrapped soul as JSON; 204 without a cookie, 410 without a soul |
+ * | `DELETE /recovery/cookie/PORT` | 204, and deletes the cookie |
+ *
+ * Cookies are not isolated by port (RFC 6265 §8.5), so the path contains the port of the page. Reading
+ * uses POST because browsers then always send `Origin`, which request-rules.ts checks against CSRF.
+ */
+import { type Context, Hono } from "hono";
+import { getCookie, setCookie } from "hono/cookie";
+import { sha256Hex } from "../../nara/codec/sha256.ts";
+import { fromUtf8 } from "../../nara/codec/utf8.ts";
+import { recoveryCookiePath } from "../../shared/addresses.ts";
+import { readWrappedSoul } from "../api/recovery.ts";
+import { limits } from "../base/limits.ts";
+import type { Store } from "../store/store.ts";
+import { scriptsOnly, type WebRoutes } from "./web-routes.ts";
+
+const cookieName = "nara-recovery";
+const cookieRoute = "/recovery/cookie/:port";
+const cookieLifetimeS = 365 * 86_400;
+const keyPattern = /^[0-9a-f]{64}$/;
+
+export function createRecoveryRoutes(store: Store): WebRoutes {
+  const routes: WebRoutes = new Hono();
+  routes.use("/recovery/*", scriptsOnly);
+  routes.get("/recovery/souls/:id{[0-9a-f]{64}}", async ({ req, env, body }) => {
+    if (!env.source.mayRequest(limits.cost.lookUp)) return body(null, 429);
+    const wrappedSoul = await readWrappedSoul(store, req.param("id"));
+    return wrappedSoul === undefined ? body(null, 410) : body(wrappedSoul);
+  });
+
+  routes.use(cookieRoute, async (context, next) =>
+    isFromOwnPage(context) ? next() : context.body(null, 403),
+  );
+  routes.put(cookieRoute, (context) => {
+    const key = fromUtf8(context.env.body);
+    return keyPattern.test(key)
+      ? writeCookie(context, key, cookieLifetimeS)
+      : context.body(null, 400);
+  });
+  routes.delete(cookieRoute, (context) => writeCookie(context, "", 0));
+  return routes.post(cookieRoute, async (context) => {
+    const key = getCookie(context, cookieName);
+    if (key === undefined || !keyPattern.test(key)) return context.body(null, 204);
+    if (!context.env.source.mayRequest(limits.cost.lookUp)) return context.body(null, 429);
+    const wrappedSoul = await readWrappedSoul(store, sha256Hex(key));
+    return wrappedSoul === undefined ? context.body(null, 410) : context.json({ key, wrappedSoul });
+  });
+}
+
+/** Stricter than the request rules, which also admit `--origin` pages and clients without an origin. */
+function isFromOwnPage({ req }: Context): boolean {
+  const { origin, "sec-fetch-site": site = "same-origin" } = req.header();
+  if (origin === undefined || !URL.canParse(origin) || site !== "same-origin") return false;
+  return req.path === `/${recoveryCookiePath(new URL(origin))}`;
+}
+
+function writeCookie(context: Context, key: string, maxAge: number): Response {
+  // The page's origin has the right scheme even behind a proxy that terminates TLS.
+  const secure = context.req.header("origin")?.startsWith("https:") === true;
+  setCookie(context, cookieName, key, {
+    path: context.req.path,
+    httpOnly: true,
+    sameSite: "Strict",
+    secure,
+    maxAge,
+  });
+  return context.body(null, 204);
+}

@@ -1,0 +1,49 @@
+import { expect, test, vi } from "vitest";
+import type { NaraClient } from "../../base/nara-client.ts";
+import { createTakeOver } from "./take-over.ts";
+
+type Host = ReturnType<NaraClient["host"]>;
+const running: Host = { status: "running", village: "" };
+const replaced: Host = { status: "on-other-device", name: "alice" };
+
+function openPage(first: Host) {
+  let host = first;
+  const page = Object.assign(new EventTarget(), {
+    visibilityState: "visible" as DocumentVisibilityState,
+  });
+  const ask = vi.fn();
+  let nowMs = 0;
+  const check = createTakeOver({ host: () => host, ask, nowMs: () => nowMs }, page as Document);
+  check();
+  const setHost = (next: Host): void => {
+    host = next;
+    check();
+  };
+  const resumeAfterAnHour = (): void => {
+    for (const state of ["hidden", "visible"] as const) {
+      nowMs += 3_600_000;
+      page.visibilityState = state;
+      page.dispatchEvent(new Event("visibilitychange"));
+    }
+  };
+  return { ask, setHost, resumeAfterAnHour };
+}
+
+test("a page that is loaded takes over", () => {
+  expect(openPage(replaced).ask).toHaveBeenCalledWith("use-here", {});
+});
+
+test("an open page yields, and takes over when it is resumed", () => {
+  const { ask, setHost, resumeAfterAnHour } = openPage(running);
+  setHost(replaced);
+  expect(ask).not.toHaveBeenCalled();
+  resumeAfterAnHour();
+  expect(ask).toHaveBeenCalledOnce();
+});
+
+test("a phone that learns of another device only after resuming takes over once", () => {
+  const { ask, setHost, resumeAfterAnHour } = openPage(running);
+  resumeAfterAnHour();
+  for (const host of [replaced, running, replaced]) setHost(host);
+  expect(ask).toHaveBeenCalledOnce();
+});

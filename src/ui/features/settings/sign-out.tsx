@@ -1,0 +1,64 @@
+/** Removes the nara from this device. It syncs first, and warns about what could not be recovered. */
+import { createResource, Show } from "solid-js";
+import type { Outcome } from "../../../nara/base/outcome.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
+import { Answer, createAnswer } from "../../components/answer.tsx";
+import { canSync } from "../devices/recovery-options.tsx";
+import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
+import { fetchReplacedNaras } from "./fetch-replaced-naras.ts";
+import { saveBackup } from "./save-backup.ts";
+
+type Risk = "none" | "onlyCopy" | "unsynced" | "noWayBack" | "unknown";
+
+export const SignOut = () => {
+  const page = usePage();
+  const { client } = page;
+  const { signOut: texts, offer } = useTexts("devices");
+  const answer = createAnswer();
+  const replaced = fetchReplacedNaras(client);
+  const [isSynced, { refetch }] = createResource(async () => (await client.ask("syncNow", [])).ok);
+
+  const risk = (): Risk => {
+    if (client.host().status !== "running") return "unknown";
+    const { sync, recoveryKeys } = client.view;
+    if (!canSync(client) || sync.state === "empty") return "onlyCopy";
+    if (!isSynced()) return "unsynced";
+    return recoveryKeys.passkeys > 0 || recoveryKeys.hasLink ? "none" : "noWayBack";
+  };
+  const signOut = async (): Promise<Outcome<void>> => {
+    // Data may have changed since the user read the warning. A new risk needs a new confirmation.
+    if (isSynced() && !(await refetch())) return { ok: true, value: undefined };
+    return client.ask("sign-out", {});
+  };
+
+  return (
+    <>
+      <p>{texts.explanation}</p>
+      <Show when={isSynced() !== undefined} fallback={<p role="status">{texts.syncing}</p>}>
+        <p role="status" classList={{ notice: risk() !== "none" }}>
+          {texts.risks[risk()]}
+        </p>
+        <Show when={replaced()?.length}>
+          <p class="help">{texts.alsoReplaced}</p>
+        </Show>
+        <NoteLossWarning />
+        <p class="buttons">
+          <Show when={risk() !== "none" && risk() !== "unknown"}>
+            <button type="button" onClick={() => void saveBackup(page, answer)}>
+              {offer.saveBackup}
+            </button>
+          </Show>
+          <button
+            type="button"
+            class="danger"
+            disabled={answer.busy()}
+            onClick={() => void answer.waitFor(signOut())}
+          >
+            {risk() === "none" ? texts.title : texts.anyway}
+          </button>
+        </p>
+      </Show>
+      <Answer answer={answer} />
+    </>
+  );
+};

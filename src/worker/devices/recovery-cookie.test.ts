@@ -1,0 +1,113 @@
+import { expect, test } from "vitest";
+import { createSystemRandom } from "../../adapters/random.ts";
+import { mintIdentity } from "../../nara/identity/identity.ts";
+import { wrapSoul } from "../../nara/identity/wrapped-soul.ts";
+import type { SyncState } from "../../nara/services/user-data/sync.ts";
+import {
+  accepted,
+  ask,
+  createProfile,
+  createTestHost,
+  stateOf,
+  visit,
+} from "../testing/test-host.ts";
+import { createRecoveryCookie } from "./recovery-cookie.ts";
+
+const random = createSystemRandom();
+const alice = mintIdentity(new Uint8Array(32).fill(7));
+const aliceKey = `cookie key of ${alice.name}`;
+
+/** Opens a page in a browser without a stored soul. `failure` is the outcome of every request. */
+async function open(
+  browser: { cookie?: string | undefined; failure?: number | "offline" | undefined } = {},
+) {
+  const profile = createProfile();
+  const cookie = createRecoveryCookie({
+    clock: profile.clock,
+    random,
+    log: () => {},
+    async request(method, body) {
+      const { cookie: key, failure } = browser;
+      if (failure !== undefined)
+        return failure === "offline" ? undefined : { status: failure, text: "<html>" };
+      if (method !== "POST") browser.cookie = body;
+      if (method !== "POST" || key === undefined) return { status: 204, text: "" };
+      return {
+        status: 200,
+        text: JSON.stringify({ key, wrappedSoul: wrapSoul(alice, key, random) }),
+      };
+    },
+  });
+  const host = createTestHost({ ...profile, cookie });
+  const enterSync = (state: SyncState) => {
+    host.naras
+      .running()[0]
+      ?.change({ sync: { state, isEnabled: state !== "off", syncedAtMs: undefined } });
+    return host.pass(20);
+  };
+  return { browser, host, page: await visit(host), enterSync };
+}
+
+test.each(["offline", 200, 410, 429, 503] as const)(
+  "no stranger is born while reading the cookie fails with %s",
+  async (failure) => {
+    const { browser, host, page } = await open({ cookie: aliceKey, failure });
+    await host.pass(60_000);
+    expect(stateOf(page)?.status).toBe("no-nara");
+    browser.failure = undefined;
+    await host.pass(60_000);
+    expect(host.naras.all.map(({ identity }) => identity.id)).toEqual([alice.id]);
+    expect(stateOf(page)).toMatchObject({ status: "running", isRestored: true });
+  },
+);
+
+test("the cookie exists while sync is active, and a failed request is retried", async () => {
+  const { browser, host, enterSync } = await open();
+  await enterSync("empty");
+  expect(browser.cookie).toBeUndefined();
+  browser.failure = "offline";
+  await enterSync("synced");
+  browser.failure = undefined;
+  await host.pass(60_000);
+  expect(browser.cookie).toContain(host.naras.first().identity.name);
+  await enterSync("off");
+  expect(browser.cookie).toBeUndefined();
+});
+
+test("the cookie follows the current nara", async () => {
+  const { browser, host, page, enterSync } = await open({ cookie: aliceKey });
+  await ask(host, page, "rename", { name: "zorro" });
+  expect(browser.cookie).toBeUndefined();
+  await enterSync("synced");
+  expect(browser.cookie).toBe("cookie key of zorro");
+});
+
+test("signing out deletes the cookie, the push subscription and all data, including replaced souls", async () => {
+  const { browser, host, page, enterSync } = await open();
+  await ask(host, page, "rename", { name: "zorro" });
+  await enterSync("synced");
+  expect(await ask(host, page, "sign-out", {})).toEqual(accepted);
+  await host.pass(60_000);
+  expect([browser.cookie, host.values.stored.size]).toEqual([undefined, 0]);
+  expect(host.naras.all.at(-1)?.calls).toEqual(["start", "unsubscribe", "stop"]);
+  expect(stateOf(page)?.status).toBe("no-nara");
+});
+
+test("signing out fails and changes nothing if the cookie cannot be deleted", async () => {
+  const { browser, host, page } = await open({ cookie: aliceKey });
+  browser.failure = "offline";
+  expect(await ask(host, page, "sign-out", {})).toMatchObject({
+    refusal: expect.stringContaining("needs a connection"),
+  });
+  expect(host.naras.first().calls).toEqual(["start"]);
+  expect(host.values.stored.has("soul")).toBe(true);
+});
+
+test("signing out fails if the database cannot be cleared", async () => {
+  const { host, page } = await open();
+  host.values.failWith("broken");
+  expect(await ask(host, page, "sign-out", {})).toMatchObject({
+    refusal: expect.stringContaining("could not be removed"),
+  });
+  expect(stateOf(page)?.status).toBe("running");
+});

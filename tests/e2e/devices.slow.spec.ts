@@ -1,0 +1,238 @@
+/** One nara on several devices, which are browser profiles here, and its recovery (docs/explanation/devices.md). */
+import { readFileSync } from "node:fs";
+import { expect, type Page, test } from "@playwright/test";
+import { complaintsOf } from "./support/axe.ts";
+import { continueAs, openSetting, ownName, shownCode, useHereButton } from "./support/devices.ts";
+import { openView, visit, visitAfterBirth } from "./support/nara-page.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+import { type SilentProxy, startSilentProxy } from "./support/silent-proxy.ts";
+import { startWebsite } from "./support/website.ts";
+
+test.use({ viewport: { width: 390, height: 844 } });
+
+let server: TestServer;
+let proxy: SilentProxy;
+/** Passkeys need a host name. */
+let url: string;
+
+test.beforeEach(async () => {
+  server = await startServer("--residents", "1", "--calm-residents");
+  proxy = await startSilentProxy(server.url);
+  url = server.url.replace("127.0.0.1", "localhost");
+});
+test.afterEach(async () => {
+  proxy.stop();
+  await server.stop();
+});
+
+test("a user alternates between two devices, and recovers by cookie, passkey and link", async ({
+  page: phone,
+  browser,
+}) => {
+  test.setTimeout(300_000);
+  const [laptop, friend] = [await browser.newPage(), await browser.newPage()];
+  const ana = await visitAfterBirth(phone, url);
+  const ben = await visitAfterBirth(friend, url);
+  await phone.getByRole("link", { name: "Invite a friend" }).click();
+  const invitation = phone.getByRole("textbox", { name: "Link of the invitation" });
+  await expect(invitation).toHaveValue(/#/);
+  await friend.goto(await invitation.inputValue());
+  await button(friend, "Accept").click();
+  const letters: string[] = [];
+  const write = async (page: Page, text: string): Promise<void> => {
+    await page.getByLabel("Your letter").fill(text);
+    await button(page, "Send letter").click();
+    await expect(page.getByLabel("Your letter")).toHaveValue("");
+    letters.push(text);
+  };
+  const expectAllLetters = async (page: Page, from = ben): Promise<void> => {
+    await openView(page, `/letters/${from}`);
+    for (const text of letters)
+      await expect(page.getByRole("dialog").getByText(text)).toHaveCount(1);
+  };
+  await write(friend, "Hello, phone");
+
+  const link = await test.step("the first friendship offers a passkey", async () => {
+    await addAuthenticator(phone);
+    await openView(phone, "/");
+    await button(phone, "Set up recovery").click();
+    await button(phone, "Create a passkey").click();
+    await expect(phone.getByText("Your passkey is ready.")).toBeVisible();
+    await button(phone, "Show recovery link").click();
+    const shown = await shownCode(phone);
+    await inspect(phone, "recovery");
+    return shown;
+  });
+
+  await test.step("a linked laptop takes over", async () => {
+    await openSetting(phone, "Add a device");
+    const code = await shownCode(phone);
+    await write(friend, "Written while the code is shown");
+    await laptop.goto(`${proxy.url}/sign-in#${code}`);
+    await continueAs(laptop, ana);
+    await expect(useHereButton(phone)).toBeVisible();
+    await inspect(phone, "use-here");
+    await write(friend, "Hello, laptop");
+    await expectAllLetters(laptop);
+    await expect(laptop.getByText("Set up recovery")).toHaveCount(0);
+  });
+
+  await test.step("both devices write while the laptop is offline", async () => {
+    proxy.fallSilent();
+    await write(laptop, "Written offline");
+    await useHereButton(phone).click();
+    await expect(ownName(phone)).toBeAttached();
+    await openView(phone, `/letters/${ben}`);
+    await write(phone, "Written on the phone");
+    await write(friend, "Written meanwhile");
+    proxy.recover();
+    await expect(useHereButton(laptop)).toBeVisible();
+    await expectAllLetters(phone);
+    await expectAllLetters(friend, ana);
+    await expect(phone.getByRole("dialog").getByText("Delivered").last()).toBeVisible();
+    await friend.context().close();
+  });
+
+  const data = await test.step("both devices have identical data", async () => {
+    // Opening the page again takes over without a question.
+    await visit(laptop, proxy.url);
+    await expect(useHereButton(phone)).toBeVisible();
+    await expectAllLetters(laptop);
+    const exported = await exportData(laptop);
+    await useHereButton(phone).click();
+    await expect(useHereButton(laptop)).toBeVisible();
+    expect(await exportData(phone)).toEqual(exported);
+    await laptop.context().close();
+    return exported;
+  });
+
+  await test.step("without script storage, the nara returns by itself", async () => {
+    await clearSiteData(phone, "indexeddb,local_storage,cache_storage,service_workers");
+    expect(await visit(phone, url)).toBe(ana);
+    expect(await exportData(phone)).toEqual(data);
+  });
+
+  await test.step("without any site data, it returns by the passkey", async () => {
+    await clearSiteData(phone, "all");
+    expect(await visitAfterBirth(phone, url)).not.toBe(ana);
+    const signIn = phone.getByRole("link", { name: "I already have a nara" });
+    await expect(signIn).toBeVisible();
+    await inspect(phone, "newborn");
+    await signIn.click();
+    await button(phone, "Sign in with a passkey").click();
+    await expect(phone.getByRole("region", { name: "Nara found" })).not.toContainText("replaces");
+    await inspect(phone, "found");
+    await continueAs(phone, ana);
+    expect(await exportData(phone)).toEqual(data);
+  });
+
+  await test.step("and by the link", async () => {
+    await clearSiteData(phone, "all");
+    await phone.goto(link);
+    await expect(phone).toHaveURL(`${url}/sign-in`);
+    await continueAs(phone, ana);
+    await expectAllLetters(phone);
+    expect(await exportData(phone)).toEqual(data);
+  });
+});
+
+test("signing out warns, and leaves nothing in any tab", async ({ page, context }) => {
+  const name = await visitWithCookie(page, proxy.url);
+  const otherTab = await context.newPage();
+  await visit(otherTab, proxy.url);
+  await openSetting(page, "Sign out");
+  await expect(page.getByText("You have no passkey or recovery link.")).toBeVisible();
+  await button(page, "Sign out anyway").scrollIntoViewIfNeeded();
+  await inspect(page, "sign-out");
+  const reloads = [page, otherTab].map((tab) => tab.waitForEvent("load"));
+  await button(page, "Sign out anyway").click();
+  await Promise.all(reloads);
+  for (const tab of [page, otherTab])
+    await expect(tab.getByRole("heading", { name: "I already have a nara" })).toBeVisible();
+  await inspect(page, "signed-out");
+  const { cookies, origins } = await context.storageState({ indexedDB: true });
+  expect(cookies).toEqual([]);
+  expect(JSON.stringify(origins)).not.toMatch(/"key(Encoded)?"|nara-tab:/);
+  await button(page, "Start with a new nara").click();
+  await expect(ownName(otherTab)).not.toContainText(name);
+});
+
+test("a link asks before it replaces a nara that has user data", async ({ page, browser }) => {
+  const stranger = await browser.newPage();
+  await visitAfterBirth(stranger, url);
+  await openSetting(stranger, "Recovery");
+  await button(stranger, "Show recovery link").click();
+  const name = await visitWithCookie(page, url);
+  await page.goto(await shownCode(stranger));
+  await expect(page.getByText(`It replaces ${name}`)).toBeVisible();
+  await button(page, "Cancel").click();
+  await expect(ownName(page)).toContainText(name);
+  await stranger.context().close();
+});
+
+test("an embed on the same site neither sends nor uses the cookie", async ({ page }) => {
+  const name = await visitWithCookie(page, proxy.url);
+  const website = await startWebsite();
+  website.html = `<script src="${proxy.url}/embed.js" async></script>`;
+  expect(proxy.takeRequests()).toContain("/recovery/cookie/");
+  await page.goto(website.url.replace("localhost", "127.0.0.1"));
+  const frame = page.frameLocator("nara-embed iframe");
+  await expect(frame.getByRole("button", { name: "Keep this creature" })).toBeVisible();
+  await expect(frame.getByText(name)).toHaveCount(0);
+  expect(proxy.takeRequests()).not.toMatch(/nara-recovery|\/recovery\//);
+  website.stop();
+});
+
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+
+async function inspect(page: Page, name: string): Promise<void> {
+  await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
+  expect.soft(await complaintsOf(page)).toEqual([]);
+}
+
+/** Gives a newborn a nickname, which starts sync. */
+async function visitWithCookie(page: Page, address: string): Promise<string> {
+  const name = await visitAfterBirth(page, address);
+  await openView(page, "/settings");
+  await page.getByLabel("Nickname").fill("Ana");
+  expect(await page.context().cookies()).toEqual([]);
+  await button(page, "Save").click();
+  await expect.poll(() => page.context().cookies()).toHaveLength(1);
+  return name;
+}
+
+/** The soul and the user data in a backup file. */
+async function exportData(page: Page): Promise<unknown> {
+  await openView(page, "/settings");
+  await expect(page.getByText(/^Backed up/)).toBeVisible();
+  const download = page.waitForEvent("download");
+  await button(page, "Save a backup").click();
+  const [soul, json = ""] = readFileSync(await (await download).path(), "utf8").split("\n");
+  return { soul, userData: JSON.parse(json) };
+}
+
+async function addAuthenticator(page: Page): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  await session.send("WebAuthn.enable");
+  await session.send("WebAuthn.addVirtualAuthenticator", {
+    options: {
+      protocol: "ctap2",
+      transport: "internal",
+      hasResidentKey: true,
+      hasUserVerification: true,
+      isUserVerified: true,
+      hasPrf: true,
+    },
+  });
+}
+
+/** Waits until the worker has ended first, because it holds the nara in memory. */
+async function clearSiteData(page: Page, storageTypes: string): Promise<void> {
+  await page.goto(`${url}/healthz`);
+  const session = await page.context().newCDPSession(page);
+  const targetUrls = async () =>
+    (await session.send("Target.getTargets")).targetInfos.map((target) => target.url);
+  await expect.poll(targetUrls).not.toContainEqual(expect.stringContaining(`${url}/nara-worker`));
+  await session.send("Storage.clearDataForOrigin", { origin: url, storageTypes });
+  expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
+}

@@ -1,0 +1,97 @@
+/** The ways to link a device (docs/explanation/devices.md). */
+import { type Browser, chromium, expect, type Locator, type Page, test } from "@playwright/test";
+import { startBroker, type TestBroker } from "./support/broker.ts";
+import { continueAs, openSetting, shownCode, useHereButton } from "./support/devices.ts";
+import { firstOfFreePorts } from "./support/free-port.ts";
+import { neighbours, visitAfterBirth } from "./support/nara-page.ts";
+import { pixelsOf, showToCamera } from "./support/qr-codes.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+
+let broker: TestBroker;
+let server: TestServer;
+let residentUrl: string;
+let phoneBrowser: Browser;
+let cameraFile: string;
+
+test.beforeEach(async ({ launchOptions }, testInfo) => {
+  broker = await startBroker();
+  const port = String(await firstOfFreePorts(1));
+  residentUrl = `http://127.0.0.1:${port}`;
+  server = await startServer("--residents", "1", "--plaza", broker.url, "--api", port);
+  cameraFile = testInfo.outputPath("camera.y4m");
+  phoneBrowser = await chromium.launch({
+    ...launchOptions,
+    args: [
+      ...(launchOptions.args ?? []),
+      "--use-fake-ui-for-media-stream",
+      "--use-fake-device-for-media-stream",
+      `--use-file-for-fake-video-capture=${cameraFile}`,
+    ],
+  });
+});
+
+test.afterEach(async () => {
+  await phoneBrowser.close();
+  await server.stop();
+  await broker.stop();
+});
+
+test("either device can show the code, and the nara stays online", async ({ page: laptop }) => {
+  // Two browsers start.
+  test.setTimeout(360_000);
+  const name = await visitAfterBirth(laptop, server.url);
+  await expect(neighbours(laptop)).toHaveCount(1);
+  await expect.poll(() => lifeOf(name)).toMatchObject({ online: "ONLINE", restarts: 0 });
+  const phone = await phoneBrowser.newPage({ viewport: { width: 390, height: 844 } });
+  await openSetting(laptop, "Add a device");
+  await phone.goto(`${server.url}/sign-in#${await shownCode(laptop)}`);
+  await continueAs(phone, name);
+  await expect(useHereButton(laptop)).toBeVisible();
+
+  // A computer without a camera shows a code, and the phone scans it.
+  const desktop = await phoneBrowser.newPage();
+  await desktop.goto(`${server.url}/sign-in`);
+  await desktop.getByText("Use another device").click();
+  showToCamera(cameraFile, await pixelsOf(qrCode(desktop)));
+  await openSetting(phone, "Add a device");
+  await phone.getByRole("button", { name: "Scan" }).click();
+  await continueAs(desktop, name);
+  await expect(useHereButton(phone)).toBeVisible();
+
+  expect(await lifeOf(name)).toMatchObject({ online: "ONLINE" });
+  const chaus = broker
+    .published()
+    .filter(({ topic, payload }) => topic === "nara/plaza/chau" && payload.includes(name));
+  expect(chaus).toEqual([]);
+});
+
+test("an app on an iPhone asks for the code of the nara in Safari, and shows none", async ({
+  page: safari,
+}) => {
+  const name = await visitAfterBirth(safari, server.url);
+  await openSetting(safari, "Add a device");
+  const app = await phoneBrowser.newPage({ viewport: { width: 390, height: 844 } });
+  await app.addInitScript(() => {
+    Object.defineProperty(navigator, "standalone", { value: true });
+    const { matchMedia } = window;
+    window.matchMedia = (query) =>
+      matchMedia(query === "(display-mode: standalone)" ? "all" : query);
+  });
+  await app.goto(server.url);
+  await expect(app.getByText("Is your nara in Safari?")).toBeVisible();
+  await expect(app.getByRole("button", { name: "Start with a new nara" })).toBeInViewport();
+  await expect(qrCode(app)).toHaveCount(0);
+  await app.getByLabel("Code", { exact: true }).fill(await shownCode(safari));
+  await app.getByRole("button", { name: "Continue" }).click();
+  await continueAs(app, name);
+  await expect(useHereButton(safari)).toBeVisible();
+});
+
+const qrCode = (page: Page): Locator => page.getByRole("img", { name: "QR code" });
+
+/** What the resident believes about a nara. */
+async function lifeOf(name: string): Promise<Readonly<Record<string, unknown>> | undefined> {
+  const { naras } = await (await fetch(`${residentUrl}/narae.json`)).json();
+  const found = naras.find(({ Name }: { readonly Name: string }) => Name === name);
+  return found && { online: found.Online, restarts: found.Restarts };
+}

@@ -1,0 +1,22 @@
+/** Steps for tests in which a user has several devices. */
+import { expect, type Locator, type Page } from "@playwright/test";
+import { openView } from "./nara-page.ts";
+
+export const ownName = (page: Page): Locator => page.locator("[data-me]").first();
+export const useHereButton = (page: Page): Locator =>
+  page.getByRole("button", { name: "Use here" });
+
+/** Opens Settings, and unfolds one of its rows. */
+export async function openSetting(page: Page, title: string): Promise<void> {
+  await openView(page, "/settings");
+  await page.locator("summary").getByText(title, { exact: true }).click();
+}
+
+/** The link code or the recovery link that the page shows. */
+export const shownCode = async (page: Page): Promise<string> =>
+  ((await page.locator(".link-code code").textContent()) ?? "").replaceAll(" ", "");
+
+export async function continueAs(page: Page, name: string): Promise<void> {
+  await page.getByRole("button", { name: `Continue as ${name}` }).click();
+  await expect(ownName(page)).toContainText(name);
+}
