@@ -30,7 +30,10 @@ export async function startLightClient(parts: LightClientParts) {
   const connection = connectToServer({ ...parts, ...urls, keyPair });
   const startedMs = clock.monotonicMs();
   const nara: LightNara = {
-    ...{ ...parts, ...connection, ...createTimers(clock, console.error) },
+    ...connection,
+    ...createTimers(clock, console.error),
+    clock,
+    random: parts.random,
     me: { ...identity, keyPair, publicKey: encodeBase64(keyPair.publicKey) },
     village: () => parts.villageAt(connection.mesh.village()),
     uptimeS: () => Math.floor((clock.monotonicMs() - startedMs) / 1000),

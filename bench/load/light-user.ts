@@ -3,6 +3,7 @@
  * server gets the same API requests as from a page. Only the runtime around them is left out.
  */
 import type { Crypto } from "../../src/nara/base/ports.ts";
+import { noServer } from "../../src/nara/base/server-api.ts";
 import { alwaysEnglish as texts } from "../../src/nara/base/texts.ts";
 import { createTextCipher, createVault } from "../../src/nara/identity/seal.ts";
 import { createAirmail } from "../../src/nara/runtime/airmail.ts";
@@ -18,7 +19,7 @@ import type { LoadUser } from "./correspondence.ts";
 import type { LightNara } from "./light-nara.ts";
 
 export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<LoadUser> {
-  const { me, clock, random, server, after, every } = nara;
+  const { me, clock, random, server = noServer, after, every } = nara;
   const { publicKey, personality, soul } = me;
   const log = createLogger(({ text }) => console.error(text), me.name);
   const device = createMemoryDevice();
