@@ -1,4 +1,5 @@
 /** The bus and the store on real NATS nodes, also while nodes fail. */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { accept, refuse } from "../../src/nara/base/outcome.ts";
@@ -10,6 +11,8 @@ import { createNatsStore } from "../../src/server/cluster/nats-store.ts";
 import type { Store } from "../../src/server/store/store.ts";
 import { bytesOf, storeAcceptance } from "../../src/server/store/store-acceptance.ts";
 import { refusalOf } from "../server/support/fixtures.ts";
+import { expectLegacyData, writeLegacyData } from "../server/support/legacy-store.ts";
+import { startRelay } from "../server/support/relay.ts";
 import { startNatsCluster, startNatsServer } from "./nats-server.ts";
 
 const hello = Uint8Array.of(1);
@@ -156,3 +159,11 @@ test.for(["SIGKILL", "SIGSTOP"] as const)(
     await Promise.all(tables.map(createAll));
   },
 );
+
+test("names, villages, mailboxes and waiting mail of version 0.2 keep working in NATS", async () => {
+  const { url } = await startNode();
+  await writeLegacyData((await join(url)).store);
+  const relay = await startRelay(["--nats", url], { without: ["--souls"] });
+  onTestFinished(relay.stop);
+  await expectLegacyData(relay);
+});

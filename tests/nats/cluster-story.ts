@@ -172,7 +172,7 @@ export function clusterStory({ villages, villageSize, signal, waitsForBoot }: Cl
     const hosted = await ofEach("villages_hosted");
     const killed = relays[hosted.indexOf(Math.max(...hosted))];
     const writing = setInterval(writeLetters, 1500);
-    // The last letters are written while residents are away, so no later letter rings their bell.
+    // The last letters are written during the failover, so no later letter makes up for a lost notification.
     const lastLetter = setTimeout(clearInterval, 15_000, writing);
     onTestFinished(() => {
       for (const timer of [writing, lastLetter]) clearTimeout(timer);
@@ -212,6 +212,23 @@ export function clusterStory({ villages, villageSize, signal, waitsForBoot }: Cl
 
   test("nobody has counted a restart since the crash", () => {
     expect(naras.map(restartsSeenBy)).toEqual(restartsBefore);
+  });
+
+  test("a new device gets all letters from the soul alone, although a node has failed", async () => {
+    const [writer, reader] = [naras[0], naras.pop()];
+    if (writer === undefined || reader === undefined) throw new Error("the story has no naras");
+    resultOf(await reader.syncNow());
+    await Promise.all([writer.stop(), reader.stop()]);
+    const { soul, name } = reader;
+    const restored = await createNara({
+      server: proxy.url,
+      soul,
+      name,
+      device: createMemoryDevice(),
+    });
+    naras.push(restored);
+    restored.start();
+    await within(60, expectEachLetterOnce);
   });
 }
 

@@ -30,7 +30,7 @@ type Link =
   | { readonly state: Closed }
   | {
       readonly state: "connected";
-      readonly streams: Streams;
+      readonly streams: Pick<Streams, "open">;
       readonly cipher: ApiCipher;
       sequence: number;
     };
@@ -38,12 +38,15 @@ type Link =
 export interface TunnelApi {
   readonly server: ServerApi;
   /** @param sessionKey from the welcome */
-  onOpen(streams: Streams, sessionKey: Uint8Array | undefined): void;
+  onOpen(streams: Pick<Streams, "open">, sessionKey: Uint8Array | undefined): void;
   onClosed(state: Closed): void;
   handleMailNotification(): Promise<WholeResponse>;
 }
 
-export function createTunnelApi(clock: Clock, seed: Uint8Array | undefined): TunnelApi {
+export function createTunnelApi(
+  clock: Pick<Clock, "after">,
+  seed: Uint8Array | undefined,
+): TunnelApi {
   const linkChanges = createListeners<void>();
   const stateChanges = createListeners<void>();
   const newMail = createListeners<void>();

@@ -43,17 +43,21 @@ export function createSyncHandlers({ store, register }: SyncDeps): SyncHandlers 
     };
     if (growth.entries > 0 && segments.length >= apiLimits.segments) return refuse("quota");
 
+    const newKey = `${caller.key} ${id} ${data.length}`;
     const storeSegment = async (): Promise<WriteResult> => {
-      const entry = [`${caller.key} ${id} ${data.length}`, utf8(data)] as const;
-      const result = await main.put(...entry);
+      const result = await main.put(newKey, utf8(data));
       const isGrowing = growth.entries > 0 || growth.bytes > 0;
-      return result === "full" && !isGrowing ? reserve.put(...entry) : result;
+      return result === "full" && !isGrowing ? reserve.put(newKey, utf8(data)) : result;
     };
     const result = await caller.quota.write("segments", growth, async () => {
       const stored = isRetry ? "stored" : await storeSegment();
       if (stored !== "stored") return stored;
       const deleted = await Promise.all(replaced.map(({ table, key }) => table.delete(key)));
-      return deleted.every(Boolean) ? "stored" : "failed";
+      if (deleted.every(Boolean)) return "stored";
+      // Roll back, or appends that race at several servers could add segments without being charged.
+      if (!isRetry && !deleted.some(Boolean))
+        await Promise.all([main.delete(newKey), reserve.delete(newKey)]);
+      return "failed";
     });
     if (result === "stored") register(caller);
     return responseTo(result);

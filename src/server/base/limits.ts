@@ -100,6 +100,8 @@ export const limits = {
     leastMemoryBytes: mb,
     /** Bytes that wait for a slow disk in each table, or for the bus in each direction. */
     backlogBytes: 48 * mb,
+    /** Bytes of each table on a server without a data folder. Further writes fail. */
+    memoryTableBytes: 256 * mb,
     /** Pictures of naras in memory, with up to 400 KB each. As many may wait to be drawn. */
     pictures: 64,
     /** Entries in each list in memory, such as idle sources and announced naras. */

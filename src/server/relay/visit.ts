@@ -42,7 +42,7 @@ export interface TunnelVisitParts extends ServerContext {
 const maxWaitForResidentsMs = 3000;
 
 const unstoredNameReason = {
-  full: "the server takes no more new naras from your address today",
+  full: "too many new naras today, from your address or on this server",
   failed: "the server cannot store your name right now",
 };
 

@@ -1,4 +1,5 @@
 import type { Clock } from "../../nara/base/ports.ts";
+import { limits } from "../base/limits.ts";
 import { createLocalStore } from "./local-store.ts";
 import type { Store } from "./store.ts";
 
@@ -6,14 +7,22 @@ import type { Store } from "./store.ts";
 export function createMemoryStore(clock: Clock): Store {
   return createLocalStore(clock, () => {
     const values = new Map<string, Uint8Array>();
+    let bytes = 0;
+    const sizeOf = (key: string): number => values.get(key)?.length ?? 0;
     return {
       load: async () => [],
       read: async (key) => values.get(key)?.slice(),
       async write(key, value) {
+        const total = bytes + value.length - sizeOf(key);
+        if (total > limits.server.memoryTableBytes) return false;
+        bytes = total;
         values.set(key, value);
         return true;
       },
-      remove: async (key) => values.delete(key),
+      async remove(key) {
+        bytes -= sizeOf(key);
+        return values.delete(key);
+      },
     };
   });
 }

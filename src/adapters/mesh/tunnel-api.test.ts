@@ -1,0 +1,54 @@
+import { expect, test, vi } from "vitest";
+import { refuse } from "../../nara/base/outcome.ts";
+import { utf8 } from "../../nara/codec/utf8.ts";
+import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import type { Streams } from "../../tunnel/streams.ts";
+import { createTunnelApi } from "./tunnel-api.ts";
+
+const key = new Uint8Array(32).fill(9);
+/** Responds without knowing the session key. */
+const forger: Pick<Streams, "open"> = {
+  open(_head, listener) {
+    listener.onHead?.({ status: 200, fields: [] });
+    queueMicrotask(() => {
+      listener.onBody(utf8('{"ok":true,"value":[]}'));
+      listener.onEnd();
+    });
+    return { respond: vi.fn(), write: vi.fn(), end: vi.fn(), cancel: vi.fn(), consumed: vi.fn() };
+  },
+};
+
+test("a request waits a few seconds for a connection, and accepts no forged response", async () => {
+  const clock = createVirtualClock();
+  const api = createTunnelApi(clock, key);
+  const early = api.server.request("sync.list", {});
+  await clock.pass({ seconds: 5 });
+  const late = api.server.request("sync.list", {});
+  api.onClosed("disconnected");
+  await clock.pass({ seconds: 5 });
+  api.onOpen(forger, key);
+  expect([await early, await late]).toEqual([refuse("unavailable"), refuse("invalid")]);
+});
+
+test("stopping ends waiting requests and cancels their timers", async () => {
+  const cancel = vi.fn();
+  const api = createTunnelApi({ after: () => cancel }, key);
+  const waiting = api.server.request("sync.list", {});
+  api.onClosed("stopped");
+  expect(await waiting).toEqual(refuse("unavailable"));
+  expect(await api.server.request("sync.list", {})).toEqual(refuse("unavailable"));
+  expect(cancel).toHaveBeenCalledOnce();
+});
+
+test("only real changes of the state are reported, and an older server is unsupported", () => {
+  const api = createTunnelApi(createVirtualClock(), key);
+  const states: string[] = [];
+  api.server.onStateChange(() => states.push(api.server.state()));
+  api.onClosed("disconnected");
+  api.onOpen(forger, undefined);
+  api.onClosed("unsupported");
+  api.onOpen(forger, key);
+  api.onClosed("disconnected");
+  api.onClosed("stopped");
+  expect(states).toEqual(["unsupported", "connected", "disconnected"]);
+});

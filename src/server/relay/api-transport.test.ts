@@ -1,0 +1,45 @@
+import { expect, test, vi } from "vitest";
+import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
+import { deriveClientCipher } from "../../adapters/mesh/tunnel-api.ts";
+import { accept, refuse } from "../../nara/base/outcome.ts";
+import { encodeBase64 } from "../../nara/codec/base64.ts";
+import type { Api } from "../api/api.ts";
+import { createTestSource } from "../entry/testing.ts";
+import { openApiSession } from "./api-transport.ts";
+
+function createGate() {
+  let open = (): void => {};
+  const opened = new Promise<void>((resolve) => {
+    open = resolve;
+  });
+  return { open, opened };
+}
+
+test("a request counts as memory of its client IP until its handler and its later work have ended", async () => {
+  const [handler, background, memory] = [createGate(), createGate(), { bytes: 0 }];
+  const handle: Api["handle"] = async (caller) => {
+    await handler.opened;
+    caller.waitUntil(background.opened);
+    return accept({});
+  };
+  const seed = new Uint8Array(32);
+  const publicKey = encodeBase64(createNobleCrypto().keyPair(seed).publicKey);
+  const { source } = createTestSource({ memoryBytes: 2_000_000 }, memory);
+  const api = { handle, onMail: vi.fn(), stop: vi.fn() };
+  const { serve, sessionKey } = openApiSession(api, { name: "eve", publicKey, village: 1 }, source);
+  const message = { method: "mail.send", params: "A".repeat(160_000) };
+  const request = (sequence: number) =>
+    serve(
+      sequence,
+      deriveClientCipher(seed, sessionKey)?.encrypt("request", sequence, message) ?? seed,
+    );
+
+  const first = request(1);
+  expect(await request(2)).toEqual(refuse("busy"));
+  handler.open();
+  expect((await first).ok).toBe(true);
+  expect(memory.bytes).toBeGreaterThan(0);
+  background.open();
+  await background.opened;
+  expect(memory.bytes).toBe(0);
+});

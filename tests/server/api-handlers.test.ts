@@ -1,0 +1,256 @@
+/** The handlers of the server API under virtual time: mail, sync, quotas and lifetimes. */
+import { expect, test, vi } from "vitest";
+import { accept, refuse } from "../../src/nara/base/outcome.ts";
+import { apiLimits } from "../../src/nara/base/server-api.ts";
+import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
+import type { UnseenMail } from "../../src/server/api/mail.ts";
+import { readWrappedSoul } from "../../src/server/api/recovery.ts";
+import { dayMs, limits } from "../../src/server/base/limits.ts";
+import { createMemoryBus } from "../../src/server/cluster/memory-bus.ts";
+import { createHomes } from "../../src/server/plaza/homes.ts";
+import { createDailyQuota, type QuotaTable } from "../../src/server/store/daily-quota.ts";
+import { createMemoryStore } from "../../src/server/store/memory-store.ts";
+import { createMemoryServer } from "../support/memory-server.ts";
+import legacy from "./fixtures/store-0.2.json" with { type: "json" };
+import {
+  allowSenders,
+  append,
+  mailTo,
+  newId,
+  readSegments,
+  segmentIds,
+  send,
+  takeMail,
+  unwrap,
+} from "./support/api.ts";
+import { keyOf } from "./support/relay.ts";
+
+const recoveryKey = { id: "a".repeat(64), wrappedSoul: "c291bA==" };
+
+/** All naras come from one client IP. @param capacity of some tables, by name */
+function start(daily: Partial<typeof limits.daily> = {}, capacity: Record<string, number> = {}) {
+  const clock = createVirtualClock();
+  const [store, bus] = [createMemoryStore(clock), createMemoryBus()];
+  const table = (name: string, maxEntries = 0) => store.table({ name, keptMs: dayMs, maxEntries });
+  for (const [name, maxEntries] of Object.entries(capacity)) table(name, maxEntries);
+  const quota = createDailyQuota(clock, { ...limits.daily, ...daily });
+  const pushed: UnseenMail[] = [];
+  const notify = async (mail: UnseenMail) => pushed.push(mail);
+  const server = createMemoryServer(clock, { store, bus, notify, villageOf: async () => 7 });
+  const join = async (name: string, ownQuota = quota) => {
+    const connection = server.createConnection({ name, key: keyOf(name), quota: ownQuota });
+    await connection.connect();
+    return connection;
+  };
+  return { ...server, clock, bus, table, pushed, join };
+}
+
+test("mail is stored once, only from allowed senders, and up to the limit of each", async () => {
+  const { join } = start();
+  const [alice, bob, eve] = [await join("alice"), await join("bob"), await join("eve")];
+  await allowSenders(bob, "alice");
+  const mail = mailTo("bob");
+  expect(await send(alice, mail, mail, mailTo("eve"))).toEqual(["sent", "sent", "no-mailbox"]);
+  expect(await send(eve, mail)).toEqual(["rejected"]);
+  expect(await takeMail(eve)).toEqual([]);
+  expect(await takeMail(bob)).toHaveLength(1);
+  const results = await Promise.all(Array.from({ length: 60 }, () => send(alice, mailTo("bob"))));
+  expect(results.flat().filter((result) => result === "sent")).toHaveLength(limits.post.sender);
+});
+
+test("a slow write to one mailbox does not delay another", async () => {
+  const { join, table, clock } = start();
+  const [alice, bob] = [await join("alice"), await join("bob")];
+  await Promise.all([allowSenders(alice, "bob"), allowSenders(bob, "alice")]);
+  vi.spyOn(table("mail"), "create").mockReturnValueOnce(new Promise(() => {}));
+  void send(alice, mailTo("bob"));
+  await clock.settle();
+  expect(await send(bob, mailTo("alice"))).toEqual(["sent"]);
+});
+
+test("only new, unmuted mail for a user who is away is pushed, and ticket holders count as one", async () => {
+  const { join, clock, pushed } = start();
+  const [alice, bob] = [await join("alice"), await join("bob")];
+  const ticket = "b".repeat(64);
+  await bob.request("mailbox.update", {
+    senders: [keyOf("alice"), keyOf("carol")],
+    muted: [keyOf("carol")],
+    tickets: [{ ticket, expiresAtMs: 8e15, revoked: [keyOf("eve")] }],
+  });
+  const seen = mailTo("bob");
+  bob.setFocused(true);
+  await send(alice, seen);
+  await clock.settle();
+  bob.setFocused(false);
+  await send(alice, seen);
+  for (const name of ["alice", "carol", "dave", "eve"])
+    await send(await join(name), mailTo("bob", { ticket }));
+  await clock.settle();
+  expect(pushed.map(({ from, notice }) => [from.key, notice])).toEqual([
+    [keyOf("alice"), "letter"],
+    [undefined, "accepted"],
+  ]);
+});
+
+test("the push subscription in a mailbox of version 0.2 reaches the notifier", async () => {
+  const { join, clock, pushed, table } = start();
+  for (const [key, value] of Object.entries(legacy.mailboxes))
+    await table("mailboxes").put(key, Buffer.from(value));
+  await send(await join("alice"), mailTo("bob"));
+  await clock.settle();
+  expect(pushed[0]?.legacyPush).toContain("https://push.example/bob");
+});
+
+test("a new-mail notification that the bus loses is retried until it arrives", async () => {
+  const { join, clock, bus } = start();
+  const [bob, onMail] = [await join("bob"), vi.fn()];
+  bob.onMail(onMail);
+  await allowSenders(bob, "alice");
+  vi.spyOn(bus, "request")
+    .mockResolvedValueOnce(refuse("lost"))
+    .mockResolvedValueOnce(refuse("nobody"));
+  await send(await join("alice"), mailTo("bob"));
+  await clock.pass({ minutes: 5 });
+  expect(onMail).toHaveBeenCalledOnce();
+});
+
+test("an append is idempotent, private to its user, and changes nothing if it fails", async () => {
+  const { join, table } = start();
+  const [alice, eve, id] = [await join("alice"), await join("eve"), newId()];
+  await unwrap(append(alice, "old", [], id));
+  await unwrap(append(alice, "old", [id], id));
+  await unwrap(append(eve, "evil", [id]));
+  expect(await eve.request("sync.read", { id })).toEqual(accept(null));
+  vi.spyOn(table("segments"), "put").mockResolvedValueOnce("failed");
+  expect(await append(alice, "new", [id])).toEqual(refuse("unavailable"));
+  vi.spyOn(table("segments"), "delete").mockResolvedValueOnce(false);
+  expect(await append(alice, "new", [id])).toEqual(refuse("unavailable"));
+  expect(await readSegments(alice)).toEqual(["old"]);
+});
+
+test.each([
+  ["user", apiLimits.segments, {}, {}],
+  ["client IP in entries", 3, { segments: { entries: 3, bytes: 1000 } }, {}],
+  ["client IP in bytes", 3, { segments: { entries: 1000, bytes: 12 } }, {}],
+  ["table", 3, {}, { segments: 3 }],
+])(
+  "at the quota of the %s, only appends that do not grow work",
+  async (_, count, daily, capacity) => {
+    const alice = await start(daily, capacity).join("alice");
+    for (let index = 0; index < count; index++) await unwrap(append(alice, "data"));
+    expect(await append(alice, "more")).toEqual(refuse("quota"));
+    await unwrap(append(alice, "same", (await segmentIds(alice)).slice(0, 1)));
+    await unwrap(append(alice, "less", await segmentIds(alice)));
+    await unwrap(append(alice, "more"));
+    expect((await readSegments(alice)).toSorted()).toEqual(["less", "more"]);
+  },
+);
+
+test("only its creator can change a recovery entry", async () => {
+  const { join, store } = start();
+  const [alice, eve, { id }] = [await join("alice"), await join("eve"), recoveryKey];
+  await alice.request("recovery.set", recoveryKey);
+  for (const wrappedSoul of [null, "evil"]) await eve.request("recovery.set", { id, wrappedSoul });
+  expect(await readWrappedSoul(store, id)).toBe(recoveryKey.wrappedSoul);
+  await alice.request("recovery.set", { id, wrappedSoul: null });
+  expect(await readWrappedSoul(store, id)).toBeUndefined();
+});
+
+test("a server with sync off deletes the copies and the wrapped souls", async () => {
+  const { join, store, clock } = start();
+  const alice = await join("alice");
+  await Promise.all([append(alice, "data"), alice.request("recovery.set", recoveryKey)]);
+  createMemoryServer(clock, { store, isSyncEnabled: false });
+  await clock.settle();
+  expect(await segmentIds(alice)).toEqual([]);
+  expect(await readWrappedSoul(store, recoveryKey.id)).toBeUndefined();
+});
+
+test("a user's data lasts a year after the last visit, and an unused name a week", async () => {
+  const { join, store, clock, names, table } = start();
+  const { homeOf } = createHomes({
+    store,
+    villageSize: 1,
+    villages: { seat: vi.fn(), sizeOf: vi.fn() },
+  });
+  const visitAndLeaveFor = async (days: number) => {
+    const alice = await join("alice");
+    await Promise.all([
+      segmentIds(alice),
+      allowSenders(alice),
+      alice.request("recovery.set", recoveryKey),
+    ]);
+    await clock.settle();
+    await clock.sleep({ days });
+  };
+  const remains = async () =>
+    [
+      await names.ownerOf("alice"),
+      await homeOf("alice"),
+      await readWrappedSoul(store, recoveryKey.id),
+      await table("mailboxes").get(keyOf("alice")),
+      (await table("segments").list(""))[0],
+    ].filter(Boolean);
+  await append(await join("alice"), "data");
+  await join("passer-by");
+  await visitAndLeaveFor(8);
+  expect(await names.ownerOf("passer-by")).toBeUndefined();
+  const renewals = vi.spyOn(table("segments"), "replace");
+  for (const days of [21, 365, 365]) await visitAndLeaveFor(days);
+  expect(renewals).toHaveBeenCalledOnce();
+  expect(await remains()).toHaveLength(5);
+  await clock.sleep({ days: 31 });
+  expect(await remains()).toEqual([]);
+});
+
+test("a client IP at its quota gets errors until the next day, and others are served", async () => {
+  const upTo = (entries: number) => ({ entries, bytes: 10_000 });
+  const { join, clock } = start({
+    names: upTo(2),
+    mailboxes: upTo(1),
+    mail: upTo(1),
+    recovery: upTo(0),
+  });
+  const [alice, bob] = [await join("alice"), await join("bob")];
+  expect((await join("carol")).state()).toBe("disconnected");
+  await allowSenders(bob, "alice");
+  expect(await allowSenders(alice)).toEqual(refuse("quota"));
+  expect(await alice.request("recovery.set", recoveryKey)).toEqual(refuse("quota"));
+  expect(await send(alice, mailTo("bob"), mailTo("bob"))).toEqual(["sent", "full"]);
+  await takeMail(bob);
+  expect(await send(alice, mailTo("bob"))).toEqual(["sent"]);
+  await unwrap(allowSenders(await join("dave", createDailyQuota(clock))));
+  await clock.sleep({ days: 1 });
+  await unwrap(allowSenders(await join("carol")));
+});
+
+test("a full table grants no name and reports a mailbox update as an error", async () => {
+  const { join } = start({}, { names: 1, mailboxes: 0 });
+  expect(await allowSenders(await join("alice"))).toEqual(refuse("quota"));
+  expect((await join("bob")).state()).toBe("disconnected");
+});
+
+test("an active class of 100 fits into the quota of one client IP", async () => {
+  const { join } = start();
+  for (let index = 0; index < 100; index++) {
+    const name = `pupil-${index}`;
+    const [pupil, letter] = [await join(name), mailTo(name, { sealed: "A".repeat(1000) })];
+    await unwrap(allowSenders(pupil, name));
+    for (let round = 0; round < 6; round++) {
+      await unwrap(pupil.request("recovery.set", { ...recoveryKey, id: newId() + newId() }));
+      await unwrap(append(pupil, "A".repeat(40_000)));
+      await send(pupil, ...Array.from({ length: 10 }, () => ({ ...letter, id: newId() })));
+      expect(await takeMail(pupil)).toHaveLength(10);
+    }
+  }
+});
+
+test("entries expire before the daily quota of one client IP fills their table", () => {
+  for (const [name, { entries }] of Object.entries({
+    ...limits.daily,
+    homes: limits.daily.names,
+  })) {
+    const { keptMs, maxEntries } = limits.store[name as QuotaTable];
+    expect(entries * (keptMs / dayMs + 1), name).toBeLessThan(0.8 * maxEntries);
+  }
+});

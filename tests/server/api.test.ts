@@ -1,0 +1,155 @@
+/** The server API on real tunnels. */
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { createSystemClock } from "../../src/adapters/clock.ts";
+import { deriveClientCipher } from "../../src/adapters/mesh/tunnel-api.ts";
+import { accept, refuse } from "../../src/nara/base/outcome.ts";
+import { apiLimits } from "../../src/nara/base/server-api.ts";
+import { createFolderStore } from "../../src/server/store/folder-store.ts";
+import { apiRequestHead, mailNotificationHead } from "../../src/tunnel/api-channel.ts";
+import {
+  allowSenders,
+  append,
+  mailTo,
+  newId,
+  readSegments,
+  segmentIds,
+  send,
+  takeMail,
+  unwrap,
+} from "./support/api.ts";
+import { attacker, expectBoundedMemory, expectPage } from "./support/bystander.ts";
+import { foldersForFile } from "./support/fixtures.ts";
+import { expectLegacyData, writeLegacyData } from "./support/legacy-store.ts";
+import { call, keyOf, seedOf, startRelay, until } from "./support/relay.ts";
+
+const newFolder = foldersForFile();
+
+async function start(...settings: Parameters<typeof startRelay>) {
+  const relay = await startRelay(...settings);
+  onTestFinished(relay.stop);
+  return relay;
+}
+
+test("mail is announced to its recipient, and nobody else can forge the notification", async () => {
+  const relay = await start();
+  const [alice, bob, onMail] = [await relay.join("alice"), await relay.join("bob"), vi.fn()];
+  bob.server.onMail(onMail);
+  const { method, target, fields } = mailNotificationHead;
+  await alice.ask(bob.address, { method, target, headers: new Map(fields) });
+  await call(bob.address, { method, path: target, headers: Object.fromEntries(fields) });
+  expect(onMail).not.toHaveBeenCalled();
+
+  await allowSenders(bob.server, "alice");
+  const sealed = "A".repeat(apiLimits.mailBytes);
+  await send(alice.server, ...Array.from({ length: 10 }, () => mailTo("bob", { sealed })));
+  await until(() => onMail.mock.calls.length > 0);
+  expect(await takeMail(bob.server)).toHaveLength(10);
+  expect(await append(bob.server, "no base64")).toEqual(refuse("invalid"));
+});
+
+test("the directory reports every name that another key could not claim", async () => {
+  const relay = await start();
+  const { server } = await relay.join("alice");
+  await relay.announce({ gopher: "127.0.0.1:1" });
+  expect(await server.request("directory.owners", { names: ["alice", "gopher", "free"] })).toEqual(
+    accept(["alice", "gopher"].map((name) => ({ name, publicKey: keyOf(name) }))),
+  );
+});
+
+test("a synced copy survives a restart, but not --sync off", async () => {
+  const options = ["--data-dir", newFolder()];
+  const data = "A".repeat(apiLimits.segmentBytes);
+  const first = await start(options);
+  await unwrap(append((await first.join("alice")).server, data));
+  await first.stop();
+  const second = await start(options);
+  expect(await readSegments((await second.join("alice")).server)).toEqual([data]);
+  await second.stop();
+  const { server } = await (await start([...options, "--sync", "off"])).join("alice");
+  expect(await server.request("sync.list", {})).toEqual(refuse("unsupported"));
+  await unwrap(allowSenders(server));
+});
+
+test("a hostile server that has relayed the challenge can neither make nor replay requests", async () => {
+  const relay = await start();
+  const { server } = await relay.join("alice");
+  await unwrap(append(server, "mine"));
+  const params = { id: newId(), data: "gone", replaces: await segmentIds(server) };
+
+  // The intermediary has alice's answer to the challenge, and so a tunnel in her name.
+  const openTunnel = async () => {
+    const { say, frames, session } = await relay.openRawTunnel("alice");
+    const encryptAs = (owner: string, message: unknown) =>
+      deriveClientCipher(seedOf(owner), Buffer.from(session, "base64"))?.encrypt(
+        "request",
+        1,
+        message,
+      ) ?? new Uint8Array();
+    const submit = async (stream: number, bytes: Uint8Array) => {
+      say(
+        { type: "request", stream, head: apiRequestHead(1) },
+        { type: "body", stream, bytes },
+        { type: "end", stream },
+      );
+      return (await until(() => frames.find((frame) => frame.stream === stream))).type;
+    };
+    return { encryptAs, submit };
+  };
+  const { encryptAs, submit } = await openTunnel();
+  expect(await submit(1, encryptAs("mallory", { method: "sync.append", params }))).toBe("cancel");
+  const genuine = encryptAs("alice", { method: "pats.take", params: {} });
+  expect(await submit(3, genuine)).toBe("response");
+  expect(await submit(5, genuine)).toBe("cancel");
+  expect(await (await openTunnel()).submit(1, genuine)).toBe("cancel");
+  expect(await readSegments((await relay.join("alice")).server)).toEqual(["mine"]);
+});
+
+test("a name that cannot be stored is not granted", async () => {
+  const folder = newFolder();
+  mkdirSync(join(folder, "store"));
+  writeFileSync(join(folder, "store", "names"), "a file in place of the table's folder");
+  const relay = await start(["--data-dir", folder]);
+  expect((await relay.shakeHands("alice")).outcome).toBe(
+    "1013 the server cannot store your name right now",
+  );
+  rmSync(join(folder, "store", "names"));
+  await relay.join("alice");
+});
+
+test("a flood of 160 KB mail requests fits into a small heap, and newcomers are served", async () => {
+  const relay = await start(["--data-dir", newFolder()], {
+    nodeOptions: ["--max-old-space-size=64"],
+  });
+  const sealed = "A".repeat(apiLimits.mailBytes);
+  const names = Array.from({ length: 12 }, (_, index) => `eve-${index}`);
+  const eves = await Promise.all(names.map((name) => relay.join(name, { from: attacker })));
+  for (const { server } of eves) await unwrap(allowSenders(server, ...names));
+  // 115 MB in total.
+  const flood = names.flatMap((name) => {
+    const mail = mailTo(name, { sealed });
+    const newMails = () => Array.from({ length: 10 }, () => ({ ...mail, id: newId() }));
+    return eves.flatMap(({ server }) =>
+      Array.from({ length: 5 }, () => server.request("mail.send", { mails: newMails() })),
+    );
+  });
+
+  const { server } = await relay.join("alice");
+  await unwrap(allowSenders(server, "alice"));
+  await unwrap(append(server, "data"));
+  await expectPage(relay.server, {});
+  await Promise.all(flood);
+  expect(await send(server, mailTo("alice"))).toEqual(["sent"]);
+  expectBoundedMemory(relay.server);
+  for (const { client } of eves) client.stop();
+  await until(async () => (await relay.metric("held_bytes")) < 64 * 1024);
+});
+
+test("names, villages, mailboxes and waiting mail of version 0.2 keep working in a folder", async () => {
+  const folder = newFolder();
+  await writeLegacyData(
+    createFolderStore({ folder: join(folder, "store"), clock: createSystemClock(), log: () => {} }),
+  );
+  await expectLegacyData(await start(["--data-dir", folder]));
+});

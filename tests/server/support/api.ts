@@ -1,0 +1,44 @@
+/** Requests to the server API, for tests with and without sockets. */
+import { randomBytes } from "node:crypto";
+import type { Outcome } from "../../../src/nara/base/outcome.ts";
+import type { ApiParams, ServerApi } from "../../../src/nara/base/server-api.ts";
+import { keyOf } from "./relay.ts";
+
+type Mail = ApiParams<"mail.send">["mails"][number];
+
+export const newId = (): string => randomBytes(16).toString("hex");
+
+export async function unwrap<Value>(response: Promise<Outcome<Value>>): Promise<Value> {
+  const outcome = await response;
+  if (!outcome.ok) throw new Error(outcome.refusal);
+  return outcome.value;
+}
+
+export const allowSenders = (server: ServerApi, ...names: string[]) =>
+  server.request("mailbox.update", { senders: names.map(keyOf), muted: [], tickets: [] });
+
+export const mailTo = (name: string, fields: Partial<Mail> = {}): Mail => ({
+  to: keyOf(name),
+  id: newId(),
+  notice: "letter",
+  sealed: "AAAA",
+  ...fields,
+});
+
+export const send = (server: ServerApi, ...mails: Mail[]) =>
+  unwrap(server.request("mail.send", { mails }));
+
+/** Fetches and acknowledges one page of mail. */
+export async function takeMail(server: ServerApi) {
+  const page = await unwrap(server.request("mail.fetch", { skip: [] }));
+  await unwrap(server.request("mail.acknowledge", { slots: page.map(({ slot }) => slot) }));
+  return page;
+}
+
+export const append = (server: ServerApi, data: string, replaces: string[] = [], id = newId()) =>
+  server.request("sync.append", { id, data, replaces });
+
+export const segmentIds = (server: ServerApi) => unwrap(server.request("sync.list", {}));
+
+export const readSegments = async (server: ServerApi) =>
+  Promise.all((await segmentIds(server)).map((id) => unwrap(server.request("sync.read", { id }))));
