@@ -52,7 +52,7 @@ test("the page of limits shows each limit with its comment", async () => {
   const file = "src/server/base/limits.ts";
   const source = readFileSync(new URL(`../${file}`, import.meta.url), "utf8");
   // The comments come in the order of the table.
-  const comments = source.matchAll(/\/\*\* (.+) \*\/\s+(\w+):/g);
+  const comments = source.matchAll(/\/\*\* (.+) \*\/\s+(\w+)[:,]/g);
   const commentOn = (name: string): string => {
     const [, comment = "", commented] = comments.next().value ?? [];
     expect(commented, "each limit has a comment of one line").toBe(name);

@@ -44,18 +44,18 @@ export const isMailNotification = ({ fields }: RequestHead): boolean =>
 /** The status of the response to a notification. */
 export const focusStatus = { focused: 200, away: 202 } as const;
 
-type Direction = "request" | "response";
+type MessageDirection = "request" | "response";
 
 export interface ApiCipher {
   /** Direction and sequence number form the nonce, so each pair may be used only once. */
-  encrypt(direction: Direction, sequence: number, message: unknown): Uint8Array;
+  encrypt(direction: MessageDirection, sequence: number, message: unknown): Uint8Array;
   /** Returns JSON, or undefined if the body is not authentic. */
-  decrypt(direction: Direction, sequence: number, body: Uint8Array): string | undefined;
+  decrypt(direction: MessageDirection, sequence: number, body: Uint8Array): string | undefined;
 }
 
 export function createApiCipher(sharedSecret: Uint8Array): ApiCipher {
   const key = hkdf(sha256, sharedSecret, undefined, utf8("nara server api v1"), 32);
-  const cipherFor = (direction: Direction, sequence: number) => {
+  const cipherFor = (direction: MessageDirection, sequence: number) => {
     const nonce = new Uint8Array(12);
     nonce[0] = Number(direction === "response");
     new DataView(nonce.buffer).setBigUint64(4, BigInt(sequence));

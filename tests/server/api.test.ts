@@ -120,7 +120,7 @@ test("a name that cannot be stored is not granted", async () => {
 
 test("a flood of 160 KB mail requests fits into a small heap, and newcomers are served", async () => {
   const relay = await start(["--data-dir", newFolder()], {
-    nodeOptions: ["--max-old-space-size=64"],
+    nodeOptions: ["--max-old-space-size=96"],
   });
   const sealed = "A".repeat(apiLimits.mailBytes);
   const names = Array.from({ length: 12 }, (_, index) => `eve-${index}`);

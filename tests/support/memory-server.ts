@@ -4,7 +4,7 @@ import { refuse } from "../../src/nara/base/outcome.ts";
 import type { Clock } from "../../src/nara/base/ports.ts";
 import type { ServerApi } from "../../src/nara/base/server-api.ts";
 import { type ApiDeps, createApi } from "../../src/server/api/api.ts";
-import type { Caller } from "../../src/server/api/handler.ts";
+import type { ApiCaller } from "../../src/server/api/handler.ts";
 import type { BusSubscription } from "../../src/server/cluster/bus.ts";
 import { createMemoryBus } from "../../src/server/cluster/memory-bus.ts";
 import { createNameOwners } from "../../src/server/relay/names.ts";
@@ -52,11 +52,11 @@ export function createMemoryServer(clock: Clock, options: MemoryServerOptions = 
 
   /** Starts disconnected. Connections that share a `quota` come from the same client IP. */
   function createConnection(
-    nara: Pick<Caller, "name" | "key"> & Partial<Caller>,
+    nara: Pick<ApiCaller, "name" | "key"> & Partial<ApiCaller>,
   ): MemoryConnection {
     const { name, key, quota = createDailyQuota(clock) } = nara;
     const [changes, newMail] = [createListeners<void>(), createListeners<void>()];
-    let session: { caller: Caller; mail: BusSubscription } | undefined;
+    let session: { caller: ApiCaller; mail: BusSubscription } | undefined;
     let isFocused = false;
     return {
       state: () => (session ? "connected" : "disconnected"),

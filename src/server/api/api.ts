@@ -6,7 +6,7 @@ import { type ApiError, type ApiMethod, apiMethods } from "../../nara/base/serve
 import type { Bus } from "../cluster/bus.ts";
 import type { Store } from "../store/store.ts";
 import { createDirectoryHandlers, type DirectoryDeps } from "./directory.ts";
-import type { Caller, Handlers } from "./handler.ts";
+import type { ApiCaller, ApiHandlers } from "./handler.ts";
 import { createMailHandlers, type MailDeps } from "./mail.ts";
 import { createMailNotifications, type MailNotifications } from "./mail-notifications.ts";
 import { createRecoveryHandlers, recoveryTable } from "./recovery.ts";
@@ -25,11 +25,11 @@ export interface ApiDeps
   /** Returns and resets the number of pats for this public key. */
   takePats(key: string): Promise<number>;
   /** Methods that are implemented elsewhere. */
-  readonly extraHandlers?: Partial<Handlers> | undefined;
+  readonly extraHandlers?: Partial<ApiHandlers> | undefined;
 }
 
 export interface Api {
-  handle(caller: Caller, method: string, params: unknown): Promise<Outcome<unknown, ApiError>>;
+  handle(caller: ApiCaller, method: string, params: unknown): Promise<Outcome<unknown, ApiError>>;
   readonly onMail: MailNotifications["subscribe"];
   stop(): void;
 }
@@ -38,7 +38,7 @@ export function createApi(deps: ApiDeps): Api {
   const { store, isSyncEnabled } = deps;
   const notifications = createMailNotifications(deps);
   const register = createRegistrar({ ...deps, renewData: (key) => renewSegments(store, key) });
-  const handlers: Partial<Handlers> = {
+  const handlers: Partial<ApiHandlers> = {
     ...createMailHandlers({ ...deps, notifications, register }),
     ...createDirectoryHandlers(deps),
     ...(isSyncEnabled && createSyncHandlers({ store, register })),
@@ -49,7 +49,7 @@ export function createApi(deps: ApiDeps): Api {
   if (!isSyncEnabled) void deleteSyncedData(store);
 
   const dispatch = async <Method extends ApiMethod>(
-    caller: Caller,
+    caller: ApiCaller,
     method: Method,
     params: unknown,
   ): ReturnType<Api["handle"]> => {

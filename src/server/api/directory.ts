@@ -3,20 +3,22 @@ import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { ApiResult } from "../../nara/base/server-api.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { limits } from "../base/limits.ts";
-import type { Caller, Handlers } from "./handler.ts";
+import type { ApiCaller, ApiHandlers } from "./handler.ts";
 
-type Presence = ApiResult<"directory.presence">[number];
+type RemotePresence = ApiResult<"directory.presence">[number];
 
 export interface DirectoryDeps {
   /** The only key to which the server would grant this name, or undefined if the name is free. */
   ownerOf(name: string): Promise<string | undefined>;
   /** What the residents know about a nara. Without `village`, it lives in the first one. */
-  lookUp(name: string): Promise<(Presence & { readonly village?: number | undefined }) | undefined>;
+  lookUp(
+    name: string,
+  ): Promise<(RemotePresence & { readonly village?: number | undefined }) | undefined>;
 }
 
 export const createDirectoryHandlers = (
   deps: DirectoryDeps,
-): Handlers<"directory.owners" | "directory.presence"> => ({
+): ApiHandlers<"directory.owners" | "directory.presence"> => ({
   "directory.owners": ({ names }, caller) =>
     lookUpAll(names, caller, async (name) => {
       const publicKey = await deps.ownerOf(name);
@@ -38,7 +40,7 @@ export const createDirectoryHandlers = (
 
 async function lookUpAll<Found>(
   names: readonly string[],
-  caller: Caller,
+  caller: ApiCaller,
   lookUp: (name: string) => Promise<Found | undefined>,
 ) {
   if (!caller.mayRequest(limits.cost.lookUp)) return refuse("unavailable" as const);

@@ -15,7 +15,7 @@ export interface Correspondent {
 }
 
 /** The authenticated sender of a request, with the limits of its client IP. */
-export interface Caller extends Correspondent {
+export interface ApiCaller extends Correspondent {
   readonly village: number;
   readonly quota: DailyQuota;
   /** Charges an expensive request to the rate limit. @param cost from `limits.cost` */
@@ -25,10 +25,10 @@ export interface Caller extends Correspondent {
 }
 
 /** The parameters have been validated. A handler never rejects. */
-export type Handlers<Methods extends ApiMethod = ApiMethod> = {
+export type ApiHandlers<Methods extends ApiMethod = ApiMethod> = {
   readonly [Method in Methods]: (
     params: ApiParams<Method>,
-    caller: Caller,
+    caller: ApiCaller,
   ) => Promise<Outcome<ApiResult<Method>, ApiError>>;
 };
 

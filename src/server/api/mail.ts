@@ -16,7 +16,7 @@ import { dayOf, growthOf } from "../store/daily-quota.ts";
 import { createKeyQueues } from "../store/key-queues.ts";
 import type { Store, WriteResult } from "../store/store.ts";
 import { decodeJson, encodeJson } from "../store/stored-json.ts";
-import type { Caller, Correspondent, Handlers } from "./handler.ts";
+import type { ApiCaller, ApiHandlers, Correspondent } from "./handler.ts";
 import { currentMonth, responseTo } from "./handler.ts";
 import type { MailNotifications } from "./mail-notifications.ts";
 import type { Register } from "./registrations.ts";
@@ -27,7 +27,7 @@ export interface UnseenMail {
   readonly from: { readonly name: string; readonly key?: string };
   readonly notice: Notice;
   /** The rate limit of the sender's client IP. */
-  readonly mayRequest: Caller["mayRequest"];
+  readonly mayRequest: ApiCaller["mayRequest"];
   /** The push subscription that version 0.2 stored in the mailbox, until its owner updates that. It is unvalidated. */
   readonly legacyPush?: string | undefined;
 }
@@ -58,7 +58,7 @@ type OutgoingMail = ApiParams<"mail.send">["mails"][number];
 
 export function createMailHandlers(
   deps: MailDeps,
-): Handlers<"mailbox.update" | "mail.send" | "mail.fetch" | "mail.acknowledge"> {
+): ApiHandlers<"mailbox.update" | "mail.send" | "mail.fetch" | "mail.acknowledge"> {
   const { store, clock, notifications } = deps;
   const mailboxes = store.table({ name: "mailboxes", ...limits.store.mailboxes });
   const mails = store.table({ name: "mail", ...limits.store.mail });
@@ -66,7 +66,7 @@ export function createMailHandlers(
   const { inOrder } = createKeyQueues();
 
   const storeMail = async (
-    { key: sender, quota }: Caller,
+    { key: sender, quota }: ApiCaller,
     { to, id, ticket, sealed }: OutgoingMail,
     { mailbox }: StoredMailbox,
   ): Promise<WriteResult | "rejected"> => {
@@ -99,7 +99,7 @@ export function createMailHandlers(
   };
 
   /** Resolves with whether the mail is gone. */
-  const deleteMail = async ({ quota }: Caller, key: string): Promise<boolean> => {
+  const deleteMail = async ({ quota }: ApiCaller, key: string): Promise<boolean> => {
     const stored = await mails.get(key);
     if (!(await mails.delete(key))) return stored === undefined;
     // The recipient's IP gets the refund. Each letter is answered by a receipt, so both sides stay balanced.
@@ -170,7 +170,7 @@ export function createMailHandlers(
 
 /** Returns undefined if the mail must not cause a push notification. */
 function toUnseenMail(
-  { name, key, mayRequest }: Caller,
+  { name, key, mayRequest }: ApiCaller,
   { to, notice }: OutgoingMail,
   { name: recipient, mailbox }: StoredMailbox,
 ): UnseenMail | undefined {

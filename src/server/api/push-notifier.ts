@@ -10,7 +10,7 @@ import { accept, refuse } from "../../nara/base/outcome.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
-import type { Handlers } from "./handler.ts";
+import type { ApiHandlers } from "./handler.ts";
 import type { UnseenMail } from "./mail.ts";
 import { createPushSubscriptions, endpointOf } from "./push-subscriptions.ts";
 import { openWebPushClient, type PushResult, type WebPushDeps } from "./web-push-client.ts";
@@ -18,7 +18,7 @@ import { openWebPushClient, type PushResult, type WebPushDeps } from "./web-push
 export type PushNotifierDeps = WebPushDeps & Pick<ServerContext, "metrics" | "random" | "warn">;
 
 export interface PushNotifier {
-  readonly handlers: Handlers<"push.update">;
+  readonly handlers: ApiHandlers<"push.update">;
   /** Resolves when the deliveries that it started have ended, including their retries. Never rejects. */
   notify(mail: UnseenMail): Promise<void>;
   stop(): void;

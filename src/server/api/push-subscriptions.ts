@@ -16,7 +16,7 @@ import { growthOf } from "../store/daily-quota.ts";
 import { createKeyQueues } from "../store/key-queues.ts";
 import type { Store, WriteResult } from "../store/store.ts";
 import { decodeJson, encodeJson } from "../store/stored-json.ts";
-import { type Caller, currentMonth } from "./handler.ts";
+import { type ApiCaller, currentMonth } from "./handler.ts";
 
 const entrySchema = v.object({
   quietHours: quietHoursSchema,
@@ -34,7 +34,7 @@ export function createPushSubscriptions(store: Store, clock: Pick<Clock, "nowNs"
   const { inOrder } = createKeyQueues();
 
   const update = async (
-    { key, quota }: Caller,
+    { key, quota }: ApiCaller,
     { subscribe, unsubscribe, quietHours }: ApiParams<"push.update">,
   ): Promise<WriteResult | "gone"> => {
     const stored = await table.get(key);
@@ -63,7 +63,7 @@ export function createPushSubscriptions(store: Store, clock: Pick<Clock, "nowNs"
   };
 
   return {
-    update: (caller: Caller, changes: ApiParams<"push.update">) =>
+    update: (caller: ApiCaller, changes: ApiParams<"push.update">) =>
       inOrder(caller.key, () => update(caller, changes)),
 
     /** The subscriptions that are not gone. */

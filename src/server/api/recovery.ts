@@ -6,7 +6,7 @@ import { limits } from "../base/limits.ts";
 import { growthOf } from "../store/daily-quota.ts";
 import type { Store } from "../store/store.ts";
 import { decodeJson, encodeJson } from "../store/stored-json.ts";
-import { currentMonth, type Handlers, responseTo } from "./handler.ts";
+import { type ApiHandlers, currentMonth, responseTo } from "./handler.ts";
 
 export interface RecoveryDeps {
   readonly store: Store;
@@ -22,7 +22,10 @@ export const recoveryTable = (store: Store) =>
 export const readWrappedSoul = async (store: Store, id: string): Promise<string | undefined> =>
   decodeJson(entrySchema, await recoveryTable(store).get(id))?.wrappedSoul;
 
-export function createRecoveryHandlers({ store, clock }: RecoveryDeps): Handlers<"recovery.set"> {
+export function createRecoveryHandlers({
+  store,
+  clock,
+}: RecoveryDeps): ApiHandlers<"recovery.set"> {
   const table = recoveryTable(store);
   return {
     async "recovery.set"({ id, wrappedSoul }, { key: owner, quota }) {

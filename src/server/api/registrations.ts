@@ -9,7 +9,7 @@ import { limits } from "../base/limits.ts";
 import { growthOf } from "../store/daily-quota.ts";
 import type { Store } from "../store/store.ts";
 import { decodeJson, encodeJson } from "../store/stored-json.ts";
-import type { Caller } from "./handler.ts";
+import type { ApiCaller } from "./handler.ts";
 
 export interface RegistrarDeps {
   readonly store: Store;
@@ -20,7 +20,7 @@ export interface RegistrarDeps {
 }
 
 /** Creates or renews the caller's registration in the background. After a failure, the next call tries again. */
-export type Register = (caller: Caller) => void;
+export type Register = (caller: ApiCaller) => void;
 
 const registrationSchema = v.object({
   key: v.string(),
@@ -38,10 +38,10 @@ export function createRegistrar({ store, clock, villageOf, renewData }: Registra
   const table = tableIn(store);
   const running = new Set<string>();
   /** When the registration of each connection is due again, so that most requests read nothing. */
-  const dueAtMs = new WeakMap<Caller, number>();
+  const dueAtMs = new WeakMap<ApiCaller, number>();
 
   /** Resolves with the time of the last renewal, or undefined if it failed. */
-  const renew = async ({ name, key, quota }: Caller): Promise<number | undefined> => {
+  const renew = async ({ name, key, quota }: ApiCaller): Promise<number | undefined> => {
     const nowMs = msOf(clock.nowNs());
     const stored = await table.get(name);
     const previous = decodeJson(registrationSchema, stored);

@@ -11,7 +11,7 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { limits } from "../base/limits.ts";
 import { createKeyQueues } from "../store/key-queues.ts";
 import type { Store, WriteResult } from "../store/store.ts";
-import { type Handlers, responseTo } from "./handler.ts";
+import { type ApiHandlers, responseTo } from "./handler.ts";
 import type { Register } from "./registrations.ts";
 
 export interface SyncDeps {
@@ -19,7 +19,7 @@ export interface SyncDeps {
   readonly register: Register;
 }
 
-type SyncHandlers = Handlers<"sync.list" | "sync.read" | "sync.append">;
+type SyncHandlers = ApiHandlers<"sync.list" | "sync.read" | "sync.append">;
 
 export const segmentTables = (store: Store) =>
   [

@@ -11,7 +11,7 @@ import { limits } from "../base/limits.ts";
 import { createTokenBucket } from "../base/token-bucket.ts";
 import { createDailyQuota, type DailyQuota } from "../store/daily-quota.ts";
 
-export type SourceLimits = typeof limits.source & { readonly daily?: typeof limits.daily };
+export type SourceLimits = typeof limits.source;
 
 export interface Source {
   /** The address or the /56, for the log. */
@@ -105,7 +105,7 @@ export function createSource(parts: SourceParts): Source {
     network: parts.network,
     code: parts.code,
     sockets,
-    quota: createDailyQuota(parts.clock, own.daily, () => parts.onOverLimit("quota")),
+    quota: createDailyQuota(parts.clock, limits.daily, () => parts.onOverLimit("quota")),
     runHandler(handler) {
       handlers ??= pLimit(limits.api.concurrency);
       return handlers(handler);

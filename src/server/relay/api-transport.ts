@@ -15,7 +15,7 @@ import {
   maxApiBodyBytes,
 } from "../../tunnel/api-channel.ts";
 import type { Api } from "../api/api.ts";
-import type { Caller } from "../api/handler.ts";
+import type { ApiCaller } from "../api/handler.ts";
 import { limits } from "../base/limits.ts";
 import type { Source } from "../entry/source.ts";
 import { answerOf, type Call, type CallResult } from "./calls.ts";
@@ -37,10 +37,10 @@ const replayWindow = 256;
 export function openApiSession(api: Api, nara: NaraInVillage, source: Source): ApiSession {
   const { publicKey, privateKey } = generateKeyPairSync("x25519");
   /** The highest sequence number that was seen in each residue class. */
-  const seen = new Float64Array(replayWindow);
+  const seen: number[] = [];
   let cipher: ApiCipher | undefined;
 
-  const caller: Caller = {
+  const caller: ApiCaller = {
     name: nara.name,
     key: nara.publicKey,
     village: nara.village,
