@@ -223,7 +223,9 @@ export function createLives(parts: LivesParts): Lives {
     const past = pastFromReports({ name, known, untilMs, isStillRunning }, events);
     const heyTheres = hasGuides ? [] : events.filter((one) => isHeyThereOf(name, one));
     const firstMs = Math.min(...heyTheres.map(({ tsNs }) => msOf(tsNs)), untilMs);
-    const startMs = past.startMs || one.toldStartMs || (firstMs < untilMs ? firstMs : 0);
+    // A nara repeats its hey_there after each reconnect, so one from after the first meeting is not its start.
+    const isStart = firstMs < untilMs && firstMs <= one.metAtMs;
+    const startMs = past.startMs || one.toldStartMs || (isStart ? firstMs : 0);
     // This nara knows that a run has ended in which it signed something, also if nobody saw the end.
     const hasStoppedBefore =
       name === me &&
