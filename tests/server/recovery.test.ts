@@ -43,7 +43,7 @@ test("the page sets, reads and deletes the cookie, and the key is never logged",
   expect(String((await fromPage("DELETE")).headers["set-cookie"])).toContain(
     `nara-recovery=; Max-Age=0; Path=${path}`,
   );
-  expect(relay.server.output()).not.toContain(key);
+  expect(relay.server.stdout() + relay.server.stderr()).not.toContain(key);
 });
 
 test("a missing cookie, a missing soul and an invalid key are told apart", async () => {

@@ -67,6 +67,11 @@ export const about = {
       answer:
         "Your nara sleeps until you come back. Then the neighbours tell it what it has missed. Settings shows whether it is backed up.",
     },
+    {
+      question: "Who can read my letters?",
+      answer:
+        "You and your friend. The server stores them only in encrypted form. With sync on, a cookie restores your nara if the browser deletes it. The secret in that cookie passes through the server, so you have to trust whoever runs this site.",
+    },
   ],
   cannotInstall:
     "This page cannot be installed as an app, because its address does not begin with https. Ask its operator for such an address.",

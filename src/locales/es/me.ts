@@ -65,6 +65,11 @@ export const about: typeof english.about = {
       answer:
         "Tu nara duerme hasta que vuelvas. Entonces los vecinos le cuentan lo que se perdió. En los ajustes puedes ver si tiene una copia de seguridad.",
     },
+    {
+      question: "¿Quién puede leer mis cartas?",
+      answer:
+        "Tú y tu amigo. El servidor solo las guarda cifradas. Con la sincronización activada, una cookie recupera a tu nara si el navegador lo borra. El secreto de esa cookie pasa por el servidor, así que tienes que confiar en quien administra este sitio.",
+    },
   ],
   cannotInstall:
     "Esta página no se puede instalar como aplicación, porque su dirección no empieza por https. Pide una dirección así a quien la administra.",

@@ -12,7 +12,7 @@ import { onlyInRuntimeMessages } from "../../runtime/message.ts";
 import { notRetained, once, signed, toPlaza, verified } from "../../runtime/stages.ts";
 
 const openingFields = {
-  /** A random text for each time that a device opens the soul. */
+  /** A unique id for each time that a device opens the soul. */
   opening: text,
   /** How long ago that was, when the message was sent. */
   ageMs: safeInt,

@@ -121,3 +121,13 @@ test("of two devices that opened the soul in the same moment, one stays", async 
   await clock.pass({ minutes: 5 });
   expect(replaced).toHaveLength(1);
 });
+
+test("a user who switches devices every second gets the nara each time", async () => {
+  const { clock, open, replaced } = stage();
+  for (const device of ["a", "b", "c", "d", "e"]) {
+    open(device);
+    await clock.pass({ seconds: 1 });
+  }
+  await clock.pass({ minutes: 5 });
+  expect(replaced).toEqual(["a", "b", "c", "d"]);
+});

@@ -22,7 +22,7 @@ const repeatEveryMs = 120_000;
 /**
  * A message is a little older than it says when it arrives. With this tolerance, the later device
  * always recognises the earlier one. If both opened the soul within this time, both may tell the other
- * one to stop. Then the larger opening stays.
+ * one to stop. Then the larger opening stays. It starts with a timestamp, so that is usually the later one.
  */
 const toleranceMs = 2000;
 
@@ -35,8 +35,9 @@ export function createOneDevice(
   return service("one-device", [message], (nara) => {
     if (onReplaced === undefined) return {};
     const { clock } = nara;
-    const opening = bytesToHex(nara.random.bytes(16));
     const openedNs = clock.nowNs();
+    const opening =
+      msOf(openedNs).toString(16).padStart(12, "0") + bytesToHex(nara.random.bytes(10));
     const openedMs = clock.monotonicMs();
     /** Monotonic time stands still while some machines sleep, and the wall clock may be set back. */
     const ageMs = (): number =>
@@ -50,12 +51,13 @@ export function createOneDevice(
 
     nara.on(message, ({ payload: other }) => {
       if (other.opening === opening) return;
-      if (other.replaces === opening) {
-        const isUndecided = replaced === other.opening && opening > other.opening;
-        if (!isUndecided) onReplaced();
-        return;
-      }
       const isEarlier = other.ageMs + toleranceMs > ageMs();
+      if (other.replaces === opening) {
+        const hasOrderedStop = replaced === other.opening;
+        const winsTie = (isEarlier || hasOrderedStop) && opening > other.opening;
+        if (!winsTie) onReplaced();
+        if (!winsTie || hasOrderedStop) return;
+      }
       if (isEarlier) replaced = other.opening;
       tell(isEarlier ? other.opening : "", other.opening);
     });
