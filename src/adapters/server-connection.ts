@@ -47,6 +47,7 @@ export interface ServerConnection {
 const noRelay: TunnelClient = {
   ...noMesh,
   village: () => firstVillage,
+  isDisplaced: () => false,
   lastEnd: () => "refused",
   guides: () => [],
   reconnectNow: () => {},

@@ -14,6 +14,8 @@ const base58Id = /^[1-9A-HJ-NP-Za-km-z]{1,64}$/;
 
 /** The WebSocket subprotocol. */
 export const tunnelProtocol = "nara-tunnel";
+/** The close reason of a tunnel whose key has opened another one. */
+export const displacedReason = "opened again elsewhere";
 /** The frames of docs/reference/tunnel.md §3. */
 const tunnelVersion = 1;
 /** The same as for signed requests of the mesh (docs/reference/protocol/mesh-runtime-checkpoints.md §1). */

@@ -134,6 +134,10 @@ async function createNaraMaker(
         checkpointSchedule: "when-asked",
         ports: { ...shared, crypto, ...connection, plaza },
       });
+      // Two devices displace each other's tunnels until they agree on the plaza which of them stops.
+      connection.mesh.onChange(() => {
+        if (connection.mesh.isDisplaced()) nara.runtime.reconnectPlazaNow();
+      });
       const setPublicWebApi = (isPublic: boolean): void =>
         nara.setWebApi(isPublic ? createNaraWebApi : undefined);
       setPublicWebApi(settings.publicWebApi);

@@ -14,6 +14,7 @@ import { directoryTarget, ownersTarget } from "../../tunnel/directory.ts";
 import type { VillageWish } from "../../tunnel/handshake.ts";
 import {
   answerChallenge,
+  displacedReason,
   firstVillage,
   noMeshReason,
   readWelcome,
@@ -74,6 +75,8 @@ export interface TunnelClient extends MeshTransport {
   readonly village: () => number;
   /** How the last tunnel has ended. */
   lastEnd(): TunnelEnd;
+  /** Whether the tunnel is closed because another device has opened one with the same key. */
+  isDisplaced(): boolean;
   /** The server answers again, so a closed tunnel need not wait before it reconnects. */
   reconnectNow(): void;
   /** Closes the tunnel and does not reconnect. */
@@ -144,6 +147,7 @@ export function createTunnelClient(
     serve: (handler) => serving.serve(limitRunning(handler)),
     address: () => address,
     trouble: () => trouble,
+    isDisplaced: () => trouble === displacedReason,
     lastEnd: () => lastEnd,
     onChange: changes.add,
     reconnectNow: () => {

@@ -111,3 +111,18 @@ test("it disconnects with `leave`, and connects again with `start`", async () =>
   expect(broker.clients()).toEqual(["alice"]);
   expect(opened()).toBe(2);
 });
+
+test("reconnectNow skips the retry delay, but does not rejoin a plaza that was left", async () => {
+  const { clock, broker, connection, opened } = alice();
+  connection.start();
+  await clock.advance(10);
+  broker.down("gone for lunch");
+  broker.up();
+  connection.reconnectNow();
+  await clock.advance(10);
+  expect(opened()).toBe(2);
+  connection.leave(() => "on purpose");
+  connection.reconnectNow();
+  await clock.pass({ minutes: 1 });
+  expect(opened()).toBe(2);
+});

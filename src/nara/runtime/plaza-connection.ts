@@ -37,6 +37,8 @@ const subscribePausesMs = [1000, 2000];
 export interface PlazaConnection {
   /** Connects. Can be called again after `leave`. */
   start(): void;
+  /** Skips the retry delay, if one is running. */
+  reconnectNow(): void;
   /** Disconnects until `start` is called. @param reason for people, in their present language */
   leave(reason: () => string): void;
   /** Sends what is still waiting, and disconnects for ever. */
@@ -146,6 +148,11 @@ export function createPlazaConnection(parts: PlazaConnectionParts): PlazaConnect
     start() {
       if (link !== undefined || cancelRetry !== undefined || stopped) return;
       attempt = 0;
+      connect();
+    },
+    reconnectNow() {
+      if (cancelRetry === undefined || stopped) return;
+      cancelRetry();
       connect();
     },
     leave(reason) {

@@ -107,6 +107,8 @@ export interface Runtime {
   readonly userData: UserData;
   /** Connects to the plaza, or stays away from it. */
   setPlazaEnabled(isWanted: boolean): void;
+  /** Skips the delay before the next attempt to connect. */
+  reconnectPlazaNow(): void;
   /** See `ClockSkew`. */
   clockSkewMs(): number | null;
   /** Handles a runtime message that was received over the mesh. */
@@ -497,6 +499,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
       await connection.stop();
     },
     plaza: () => connection.state(),
+    reconnectPlazaNow: connection.reconnectNow,
     setPlazaEnabled(isWanted) {
       isPlazaEnabled = isWanted;
       if (!isWanted) connection.leave(() => texts().unreachable.offPlaza);

@@ -11,6 +11,7 @@ import { refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { waitAtMost } from "../../nara/base/wait-at-most.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { displacedReason } from "../../tunnel/handshake.ts";
 import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import { closeCode } from "../entry/connection.ts";
@@ -78,8 +79,7 @@ export function createPresentNaras(parts: PresentNarasParts): PresentNaras {
 
   const dismissEarlier = ({ name, publicKey }: NaraKey, village: number): void => {
     const earlier = byName.get(name);
-    if (earlier?.publicKey === publicKey)
-      earlier.dismiss(closeCode.policy, "opened again elsewhere");
+    if (earlier?.publicKey === publicKey) earlier.dismiss(closeCode.policy, displacedReason);
     parts.onArrival({ name, publicKey }, village);
   };
   bus.subscribe(arrivalSubject, (message) => {

@@ -20,9 +20,9 @@ export const NoNara = (props: Pick<Extract<HostState, { status: "no-nara" }>, "r
   return (
     <main class="waking">
       <h1>{isKeepAddress() ? kept.title : "nara"}</h1>
-      <p role="status">{texts.reasons[props.reason]}</p>
-      <NewNara>{texts.startAnew}</NewNara>
       <div class="leaf">
+        <p role="status">{texts.reasons[props.reason]}</p>
+        <NewNara>{texts.startAnew}</NewNara>
         <Show when={!isKeepAddress()}>
           <h2>{signIn.title}</h2>
         </Show>
@@ -107,12 +107,7 @@ const NewNara = (props: { readonly class?: string; readonly children: JSX.Elemen
   };
   return (
     <div class="buttons">
-      <button
-        type="button"
-        class={props.class ?? "quiet"}
-        disabled={answer.busy()}
-        onClick={startAnew}
-      >
+      <button type="button" class={props.class} disabled={answer.busy()} onClick={startAnew}>
         {props.children}
       </button>
       <Answer answer={answer} />

@@ -5,8 +5,8 @@
 import { watchHiddenTime } from "../../base/absence.ts";
 import type { NaraClient } from "../../base/nara-client.ts";
 
-/** A resumed nara needs this long to reconnect, and to learn that it was replaced while it was frozen. */
-const reconnectWindowMs = 30_000;
+/** A resumed nara may need this long to reconnect, and to learn that it was replaced while it was frozen. */
+const reconnectWindowMs = 60_000;
 
 /**
  * Takes over at most once for each load or return, so that two open devices never alternate.

@@ -23,7 +23,7 @@ export const RecoveryNotices = () => {
     return isUpToDate && isDue && !isOfferClosed && !hasLink && passkeys === 0;
   };
   const isNewborn = (): boolean =>
-    view.sync.state === "empty" || (view.sync.state === "unsupported" && lastLooks === undefined);
+    lastLooks === undefined && (view.sync.state === "empty" || view.sync.state === "unsupported");
   // If this cannot be stored, the offer stays, and the storage notice says why.
   const close = (): void => void client.ask("closeRecoveryOffer", []);
   const accept = (): void => {
