@@ -8,7 +8,6 @@
 import * as v from "valibot";
 import { maxWrappedSoulBytes } from "./limits.ts";
 import type { Outcome } from "./outcome.ts";
-import type { Cancel } from "./ports.ts";
 import { keySchema, quietHoursSchema, timeSchema, tokenSchema } from "./schemas.ts";
 
 export const apiLimits = {
@@ -186,14 +185,14 @@ export type ApiError = (typeof apiErrors)[number];
 export interface ServerApi {
   /** `unsupported`: there is no such API, as on a static host or a server without tunnels. */
   state(): "connected" | "disconnected" | "unsupported";
-  onStateChange(listener: () => void): Cancel;
+  onStateChange(listener: () => void): () => void;
   /** While disconnected, waits a few seconds for a connection. Times out, and never rejects. */
   request<Method extends ApiMethod>(
     method: Method,
     params: ApiParams<Method>,
   ): Promise<Outcome<ApiResult<Method>, ApiError>>;
   /** Calls `listener` when the server reports new mail. */
-  onMail(listener: () => void): Cancel;
+  onMail(listener: () => void): () => void;
   /** While the user is looking at the nara, new mail causes no push notification. Initially false. */
   setFocused(isFocused: boolean): void;
 }

@@ -4,13 +4,13 @@
  */
 
 import type { CommandsOf, ViewsOf } from "../runtime/service-api.ts";
+import { createBackup } from "./backup/backup.ts";
 import type { FriendsService } from "./friends/friends.ts";
 import { createNotifications } from "./notifications/notifications.ts";
 import type { Postcards } from "./postcards/postcards.ts";
 import { createRockPaperScissors } from "./rock-paper-scissors/rock-paper-scissors.ts";
 import type { Social } from "./social/social.ts";
 import { createAlbum } from "./user-data/album.ts";
-import { createBackup } from "./user-data/backup.ts";
 import { createPlant } from "./user-data/plant.ts";
 import type { PreferencesService } from "./user-data/preferences.ts";
 import type { RecoveryKeysService } from "./user-data/recovery-keys.ts";

@@ -53,7 +53,7 @@ const manifestSchema = v.object({
 type Manifest = v.InferOutput<typeof manifestSchema>;
 const manifestPrefix = "segment ";
 
-interface Segment extends Manifest {
+interface KnownSegment extends Manifest {
   readonly id: string;
   /** The keys of the records whose newest uploaded version is in this segment. */
   readonly liveKeys: Set<string>;
@@ -69,8 +69,8 @@ const maxSegmentBytes = maxRecordBytes + smallSegmentBytes;
 export function createReplication(deps: ReplicationDeps): Replication {
   const { userData, server, cipher, random } = deps;
   const { records } = userData;
-  const segments = new Map<string, Segment>();
-  const uploaded = new Map<string, { readonly segment: Segment; readonly version: string }>();
+  const segments = new Map<string, KnownSegment>();
+  const uploaded = new Map<string, { readonly segment: KnownSegment; readonly version: string }>();
   const pending = new Set<string>();
   let listedIds: readonly string[] = [];
 
@@ -85,7 +85,7 @@ export function createReplication(deps: ReplicationDeps): Replication {
   });
 
   const addSegment = (id: string, manifest: Manifest): void => {
-    const segment: Segment = { ...manifest, id, liveKeys: new Set() };
+    const segment: KnownSegment = { ...manifest, id, liveKeys: new Set() };
     segments.set(id, segment);
     for (const [key, version] of manifest.versions) {
       const previous = uploaded.get(key);
@@ -128,35 +128,32 @@ export function createReplication(deps: ReplicationDeps): Replication {
       return accept(addSegment(id, cached));
     const response = await server.request("sync.read", { id });
     if (!response.ok) return response;
-    if (response.value === null) return accept(undefined);
+    // It was replaced or lost since the listing, or cannot be read now. The retry lists the segments again.
+    if (response.value === null) return refuse("unavailable");
     // A corrupt segment has no live records, so the next upload replaces it.
     const content = parseJsonAs(v.array(recordSchema), cipher.decrypt(response.value)) ?? [];
     if (!(await userData.merge(content)).ok) return refuse("storage");
     return accept(addSegment(id, manifestOf(content)));
   };
 
-  const pull = async (tried = new Set<string>()): Promise<SyncResult> => {
+  const pull = async (): Promise<SyncResult> => {
     if (!(await userData.load()).ok) return refuse("storage");
     const listed = await server.request("sync.list", {});
     if (!listed.ok) return listed;
     listedIds = listed.value;
     const existing = new Set(listedIds);
     for (const id of segments.keys()) if (!existing.has(id)) removeSegment(id);
-    const unseen = listedIds.filter((id) => !segments.has(id) && !tried.has(id));
-    for (const id of unseen) {
-      tried.add(id);
+    for (const id of listedIds.filter((listedId) => !segments.has(listedId))) {
       const pulled = await pullSegment(id);
       if (!pulled.ok) return pulled;
     }
-    // A segment has vanished since the listing, so another device has replaced it with a new one.
-    if (unseen.some((id) => !segments.has(id))) return pull(tried);
     await cacheManifests();
     return accept(undefined);
   };
 
   const recordsOf = (keys: Iterable<string>): DataRecord[] =>
     [...keys].flatMap((key) => records.get(key) ?? []);
-  const liveBytesOf = (segment: Segment): number => {
+  const liveBytesOf = (segment: KnownSegment): number => {
     segment.liveBytes ??= totalBytes(recordsOf(segment.liveKeys));
     return segment.liveBytes;
   };
@@ -200,7 +197,7 @@ export function createReplication(deps: ReplicationDeps): Replication {
   };
 
   return {
-    pull: () => pull(),
+    pull,
     async push() {
       while (pending.size > 0) {
         const { keys, replaces } = planUpload();

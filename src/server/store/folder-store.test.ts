@@ -61,12 +61,14 @@ test("damaged and unfinished files are removed with one log line", async () => {
   expect(lines).toEqual([expect.stringContaining("ignored (3)")]);
 });
 
-test("an altered value is not returned", async () => {
+test("an altered value is not returned, and then no longer listed", async () => {
   const { open, keep, files } = newFolder();
   await keep("alice");
   const [file = ""] = files();
   fs.writeFileSync(file, fs.readFileSync(file, "utf8").replace(/e$/, "a"));
-  expect(await open().table(parcels).get("alice")).toBeUndefined();
+  const table = open().table(parcels);
+  expect(await table.get("alice")).toBeUndefined();
+  expect(await table.list("")).toEqual([]);
 });
 
 test("writes that fail leave the old value, and are logged once", async () => {

@@ -58,10 +58,15 @@ export function createFolderStore({ folder, clock, log }: FolderStoreParts): Sto
     return {
       load: () => attempt("read", [], () => loadTable(table, log)),
       read: (key) =>
-        attempt<Uint8Array | undefined>("read", undefined, async () => {
-          const { head, rest } = splitFile(await readFile(fileOf(key)));
-          if (head?.sha256 !== sha256(rest)) throw new Error("a file is damaged");
-          return new Uint8Array(rest);
+        attempt<Uint8Array | "lost" | undefined>("read", undefined, async () => {
+          const content = await readFile(fileOf(key)).catch((error) => {
+            if (errorCode(error) !== "ENOENT") throw error;
+            return Buffer.of();
+          });
+          const { head, rest } = splitFile(content);
+          if (head?.sha256 === sha256(rest)) return new Uint8Array(rest);
+          logFailure(`a file in ${table} is damaged or missing, so its entry is deleted`);
+          return "lost";
         }),
       write: (key, value, writtenMs) =>
         attempt("write", false, async () => {

@@ -12,7 +12,8 @@ import { bookkeepingBytes, maxKeyBytes } from "./store.ts";
 export interface TableMedium {
   /** The keys from earlier runs, each with the Unix time of its last write. */
   load(): Promise<[key: string, writtenMs: number][]>;
-  read(key: string): Promise<Uint8Array | undefined>;
+  /** `lost`: the value is damaged or missing for good. Undefined: it cannot be read now. */
+  read(key: string): Promise<Uint8Array | "lost" | undefined>;
   /** @returns false if it failed. Then the old value stays. */
   write(key: string, value: Uint8Array, writtenMs: number): Promise<boolean>;
   /** @returns false if it failed */
@@ -112,7 +113,11 @@ function openTable(
     return "failed";
   }
 
-  const read = async (key: string) => (has(key) ? medium.read(key) : undefined);
+  const read = async (key: string): Promise<Uint8Array | undefined> => {
+    const value = has(key) ? await medium.read(key) : undefined;
+    // Once a lost entry is no longer listed, its owner notices and stores it again.
+    return value === "lost" ? void expire(key) : value;
+  };
   const hasValue = async (key: string, expected: Uint8Array): Promise<boolean> => {
     const value = await read(key);
     return value !== undefined && Buffer.compare(value, expected) === 0;

@@ -23,12 +23,12 @@ import { type Invitation, readInvitation } from "./invitation.ts";
 import { invitationLastsMs, maxFriends, maxInvitations } from "./limits.ts";
 import { type NaraCard, newToken } from "./mail.ts";
 import type { Mailbox } from "./mailbox.ts";
-import type { Outbox } from "./outbox.ts";
+import type { MailOutbox } from "./outbox.ts";
 
 export interface BefriendingDeps {
   readonly conversations: Conversations;
   readonly mailbox: Mailbox;
-  readonly outbox: Outbox;
+  readonly outbox: MailOutbox;
   myCard(): NaraCard;
 }
 

@@ -16,7 +16,7 @@ import { type Conversations, messageRecordId } from "./conversations.ts";
 import { parseMail } from "./mail.ts";
 import type { Mailbox } from "./mailbox.ts";
 
-export interface Inbox {
+export interface MailInbox {
   /** Fetches the waiting mail. Failures are retried in the background. */
   fetch(): Promise<unknown>;
   /** Resolves with false if the mail could not be processed now. */
@@ -40,7 +40,7 @@ interface StoredMail {
   readonly message?: { readonly friendKey: string; readonly id: string };
 }
 
-export function createInbox(nara: ServiceContext, deps: InboxDeps): Inbox {
+export function createInbox(nara: ServiceContext, deps: InboxDeps): MailInbox {
   const { userData, server } = nara;
   const { sync, mailbox, conversations } = deps;
   const unacknowledged = new Map<string, StoredMail>();

@@ -27,7 +27,7 @@ import { ticketOf } from "./invitation.ts";
 import { directMail, type Mail, type NaraCard, newToken, noticeOf } from "./mail.ts";
 import type { Mailbox } from "./mailbox.ts";
 
-export interface Outbox {
+export interface MailOutbox {
   /** Sends everything that is due. Failures are retried in the background. */
   flush(): Promise<unknown>;
   sendReceipt(friendKey: string, messageId: string): void;
@@ -62,7 +62,7 @@ const directTimeoutMs = 5000;
 /** This many ids fit into the size of one letter. */
 const idsPerReceipt = 200;
 
-export function createOutbox(nara: ServiceContext, deps: OutboxDeps): Outbox {
+export function createOutbox(nara: ServiceContext, deps: OutboxDeps): MailOutbox {
   const { userData, server, clock } = nara;
   const { mailbox, conversations } = deps;
   /** The last attempt for each undelivered message, by id. */
