@@ -4,7 +4,7 @@ import { sampleNeighbour, sampleView } from "../testing/sample-view.ts";
 import { findFriend, isMutedName, subjectOf } from "./friend-names.ts";
 import { withFriends } from "./with-friends.ts";
 
-const present = { ...sampleNeighbour(0, 0), name: "alice", publicKey: "new+/=" };
+const present = { ...sampleNeighbour(0, 0), name: "alice", nickname: "Al", publicKey: "new+/=" };
 const all = [present, { ...present, publicKey: "old+/=" }].flatMap(
   (nara) => sampleFriend(nara, []).all,
 );
@@ -22,4 +22,8 @@ test("friends who share a name are found by key, and the name finds the one who 
 test("muting a nara does not mute the one who has its name now", () => {
   expect(isMutedName(view, "alice")).toBe(false);
   expect(isMutedName({ friends, neighbours: [] }, "alice")).toBe(true);
+});
+
+test("a name that two friends share stands for neither nickname", () => {
+  expect(view.neighbours).toMatchObject([{ name: "alice", nickname: "" }]);
 });

@@ -46,7 +46,12 @@ export function withFriends(
     (a, b) => Number(present.has(a.key)) - Number(present.has(b.key)),
   ))
     byName.set(friend.name, asNeighbour(friend, present.get(friend.key)));
-  return [...byName.values()];
+  // Sentences identify a nara by name, so a nickname could attribute them to the wrong friend.
+  const isShared = (name: string): boolean =>
+    all.filter((friend) => friend.name === name).length > 1;
+  return [...byName.values()].map((nara) =>
+    isShared(nara.name) ? { ...nara, nickname: "" } : nara,
+  );
 }
 
 export const withoutMutedNicknames = (
