@@ -5,7 +5,7 @@ import { roundedAgeMs } from "../../../../locales/formats.ts";
 import { minAbsenceMs } from "../../../../worker/protocol.ts";
 import { useAlbum } from "../../../base/album.ts";
 import { askNara } from "../../../base/ask-nara.ts";
-import { isMutedName } from "../../../base/friend-names.ts";
+import { findFriend, isMutedName } from "../../../base/friend-names.ts";
 import { Link, useViews } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { createPageInSight } from "../../../base/page-in-sight.ts";
@@ -151,7 +151,11 @@ interface StoriesProps {
 export const Stories = (props: StoriesProps) => {
   // By id, so that a row keeps its elements and the focus when other stories arrive.
   const byId = createMemo(() => new Map(props.stories.map((story) => [story.id, story])));
-  const isHere = ({ link }: Story) => link.view === "nara" && link.subject === props.onPageOf;
+  const { client } = usePage();
+  const isHere = ({ link: { view, subject } }: Story): boolean =>
+    view === "nara" &&
+    subject !== undefined &&
+    (findFriend(client.view, subject)?.name ?? subject) === props.onPageOf;
   return (
     <ul class="stories" aria-label={props.label}>
       <Rows each={[...byId().keys()]}>
