@@ -119,7 +119,7 @@ export const createFriends = ({ sync, looks, isReadOnly }: FriendsDeps) =>
       start() {
         subscriptions = [
           server.onStateChange(onConnectionChange),
-          server.onMail(inbox.fetch),
+          server.onMail(() => void inbox.fetch().then(takePats)),
           userData.onChange(outbox.flush),
           userData.watch(friendships, farFriends.refresh),
           // Mail may be waiting from friends that a restored backup has just added.
