@@ -217,7 +217,9 @@ test("restoring an old backup undoes nothing, and a bad one is rejected", async 
 });
 
 test("device data, waiting mail and an older backup of version 0.2 are taken over", async () => {
-  const old = JSON.parse(readFileSync(new URL("user-data-0.2.json", import.meta.url), "utf8"));
+  const old = JSON.parse(
+    readFileSync(new URL("../fixtures/user-data-0.2.json", import.meta.url), "utf8"),
+  );
   const { open, done, write, lettersOf, store, clock } = await startServer();
   await clock.pass({ minutes: 3 });
   for (const name of ["mail", "mailboxes"] as const)
