@@ -49,6 +49,8 @@ const helloTimeoutMs = 10_000;
 const formCommands: readonly string[] = [
   "setPreferences",
   "setSyncEnabled",
+  "subscribePush",
+  "unsubscribePush",
 ] satisfies CommandName[];
 
 interface ConnectedPage {

@@ -257,6 +257,14 @@ test("all devices are notified, unless the one in use has the focus or sets quie
   expect(sent).toEqual(["phone", "laptop"]);
 });
 
+test("a late renewal does not turn notifications on again", async () => {
+  const { ana, done } = await startFriends();
+  await done(ana.subscribePush(device("phone")));
+  void ana.unsubscribePush();
+  await done(ana.renewPush(device("phone")));
+  expect(ana.view().notifications.endpoint).toBeUndefined();
+});
+
 test("a device that unsubscribes offline tells the server when it reconnects", async () => {
   const { ana, done, connectionOf, write, sent } = await startFriends();
   await done(ana.subscribePush(device("phone")));
@@ -277,7 +285,7 @@ test.each([404, 410])(
     const back = await open("ana");
     expect(back.view().notifications.error).toBe("gone");
     await write();
-    await done(back.subscribePush(device("new")));
+    await done(back.renewPush(device("new")));
     expect(back.view().notifications.error).toBeUndefined();
     await write();
     expect(sent).toEqual(["old", "new"]);

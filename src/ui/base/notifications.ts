@@ -71,7 +71,7 @@ export function followNotifications(): void {
   const renew = async (): Promise<void> => {
     if (permissionNow() !== "granted") return void client.ask("unsubscribePush", []);
     const device = await subscribeDevice(page);
-    if (device !== undefined && isOn()) await client.ask("subscribePush", [device]);
+    if (device !== undefined) await client.ask("renewPush", [device]);
   };
   createEffect(
     on([isOn, serverKey, hasFocus, isGone], () => {

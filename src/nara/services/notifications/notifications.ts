@@ -63,19 +63,22 @@ export const createNotifications = () =>
       error === "quota" ? quotaRetryMs : undefined,
     );
 
-    const setDevice = async (device: PushDevice | undefined): Promise<Outcome<void>> => {
-      const previous = storedEndpoint();
-      const saved = await userData.update(({ setLocal }) =>
-        setLocal(localName, device && JSON.stringify(device)),
-      );
+    /** @param choose runs inside the transaction, so it sees all earlier commands */
+    const setDevice = async (choose: () => PushDevice | undefined): Promise<Outcome<void>> => {
+      const saved = await userData.transact(({ setLocal }) => {
+        const device = choose();
+        setLocal(localName, device && JSON.stringify(device));
+        return accept(storedEndpoint());
+      });
       if (!saved.ok) return saved;
+      const previous = saved.value;
       if (previous !== undefined && previous !== storedEndpoint()) {
         obsoleteEndpoints.add(previous);
         error = undefined;
       }
       nara.viewChanged();
       await waitAtMost(nara, commandTimeoutMs, task.run());
-      return saved;
+      return accept(undefined);
     };
 
     return {
@@ -102,14 +105,24 @@ export const createNotifications = () =>
         }),
       },
       commands: {
-        /** Sets or renews this device's subscription. */
+        /** Turns notifications on for this device. */
         subscribePush: command({
           takes: [pushDeviceSchema],
           sends: false,
-          run: (device: PushDevice) => setDevice(device),
+          run: (device: PushDevice) => setDevice(() => device),
+        }),
+        /** Replaces the subscription, unless the user has turned notifications off meanwhile. */
+        renewPush: command({
+          takes: [pushDeviceSchema],
+          sends: false,
+          run: (device: PushDevice) => setDevice(() => storedDevice() && device),
         }),
         /** Removes this device's subscription, here and at the server. Also succeeds offline. */
-        unsubscribePush: command({ takes: [], sends: false, run: () => setDevice(undefined) }),
+        unsubscribePush: command({
+          takes: [],
+          sends: false,
+          run: () => setDevice(() => undefined),
+        }),
         /** While the user is looking at the nara, no device is notified. */
         setFocused: command({
           takes: [v.boolean()],
