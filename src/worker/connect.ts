@@ -56,7 +56,7 @@ export function connectToHost(
   return {
     post: (message) => {
       link.post(message);
-      if (message.type === "command") askForPersistentStorage();
+      if (message.type === "command" && message.name !== "setFocused") askForPersistentStorage();
     },
     onMessage: link.onMessage,
     onTrouble: link.onTrouble,

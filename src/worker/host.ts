@@ -126,6 +126,9 @@ export function createHost(parts: HostParts): Host {
     page.stopWatching();
     page.updates = "nothing";
     if (!pages.delete(page)) return;
+    // A page that crashes cannot report that it has lost the focus. If another has it, that one says so again.
+    const nara = runner.nara();
+    if (nara.ok) void nara.value.commands.get("setFocused")?.run([false]);
     if (pages.size > 0) {
       if (page.port.ownsWorker) parts.close();
       return;

@@ -52,7 +52,7 @@ test("a person turns notifications on, leaves, and hears of a letter", async ({
       PushManager.prototype.subscribe = PushManager.prototype.getSubscription = current;
     }, service.subscription);
     const page = await browser.newPage();
-    await visitAfterBirth(page, server.url);
+    const name = await visitAfterBirth(page, server.url);
     await expect(offerOn(page)).toHaveCount(0);
 
     await expect.poll(() => friend.view().friends.postOffice).toBe("open");
@@ -113,6 +113,10 @@ test("a person turns notifications on, leaves, and hears of a letter", async ({
         data,
       });
     await page.goto("about:blank");
+    // The navigation can finish before the old page has told its nara.
+    await expect
+      .poll(() => friend.view().neighbours.find((nara) => nara.name === name)?.online)
+      .toBe("OFFLINE");
     await friend.writeLetter(key, "The worm wants a rematch.");
     await expect.poll(() => service.received).toHaveLength(2);
     expect(service.received[1]?.path).not.toBe(service.received[0]?.path);

@@ -105,8 +105,7 @@ function trackFocus(signal: AbortSignal): Accessor<boolean> {
   const [hasFocus, setHasFocus] = createSignal(read());
   for (const type of ["focus", "blur", "pageshow", "visibilitychange"])
     window.addEventListener(type, () => setHasFocus(read()), { signal });
-  // Capturing runs this before the listener with which the page leaves its host (worker/connect.ts).
-  window.addEventListener("pagehide", () => setHasFocus(false), { signal, capture: true });
+  window.addEventListener("pagehide", () => setHasFocus(false), { signal });
   return hasFocus;
 }
 
