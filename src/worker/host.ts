@@ -59,6 +59,7 @@ interface ConnectedPage {
   updates: "nothing" | "waiting" | "everything";
   /** Stops waiting for the hello or the lock of the page. */
   stopWatching: Cancel;
+  hasFocus?: boolean;
 }
 
 export function createHost(parts: HostParts): Host {
@@ -122,13 +123,18 @@ export function createHost(parts: HostParts): Host {
     receivers: () => (pages.size > 1 ? [...pages].map(({ port }) => port) : []),
   });
 
+  /** The nara has the focus while any page has it, in whatever order the pages report. */
+  const setFocus = (page: ConnectedPage, hasFocus: boolean) => {
+    page.hasFocus = hasFocus;
+    return handleCommand("setFocused", [[...pages].some((other) => other.hasFocus)]);
+  };
+
   const removePage = (page: ConnectedPage): void => {
     page.stopWatching();
     page.updates = "nothing";
     if (!pages.delete(page)) return;
-    // A page that crashes cannot report that it has lost the focus. If another has it, that one says so again.
-    const nara = runner.nara();
-    if (nara.ok) void nara.value.commands.get("setFocused")?.run([false]);
+    // A page that crashes cannot report that it has lost the focus.
+    if (page.hasFocus) void setFocus(page, false);
     if (pages.size > 0) {
       if (page.port.ownsWorker) parts.close();
       return;
@@ -198,7 +204,9 @@ export function createHost(parts: HostParts): Host {
     input: unknown,
   ): Promise<void> => {
     try {
-      const result = await handleCommand(name, input);
+      const result = await (name === "setFocused" && Array.isArray(input)
+        ? setFocus(page, input[0] === true)
+        : handleCommand(name, input));
       if (formCommands.includes(name)) sendStateToAll();
       page.port.post({ type: "result", id, result });
     } catch (error) {

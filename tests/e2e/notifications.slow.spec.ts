@@ -123,8 +123,15 @@ test("a person turns notifications on, leaves, and hears of a letter", async ({
     const pushed = service.received[1]?.text ?? "";
     expect(pushed).not.toContain("worm");
 
-    await push(pushed);
     const [worker] = browser.serviceWorkers();
+    const badges = await worker?.evaluateHandle(() => {
+      const counts: unknown[] = [];
+      navigator.setAppBadge = async (count) => void counts.push(count);
+      return counts;
+    });
+    await push(pushed);
+    // The badge is set last, so the notifications are not listed while one is still being shown.
+    await expect.poll(() => badges?.jsonValue()).toEqual([2]);
     const titles = () =>
       worker?.evaluate(async () => (await registration.getNotifications()).map((one) => one.title));
     await expect.poll(titles).toEqual(["A letter from Mochi"]);

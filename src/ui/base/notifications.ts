@@ -55,7 +55,7 @@ export function followNotifications(): void {
   onCleanup(() => events.abort());
   const hasFocus = trackFocus(signal);
 
-  // A tab reports losing the focus once. The focused tab corrects that, and also informs a restarted nara.
+  // The host combines the reports of all tabs. A restarted nara has forgotten the focus, and is told again.
   const isReportedFocused = createMemo(() => client.view.notifications.isFocused);
   createEffect(
     on([hasFocus, isReportedFocused], ([focused, reported], before) => {
