@@ -26,6 +26,7 @@ export { bool, float64, list, safeInt, struct, text } from "./nara/codec/go-type
 export { ephemeral, meshRequest } from "./nara/runtime/message-patterns.ts";
 export { type Service, type ServiceContext, service } from "./nara/runtime/service.ts";
 export { command, shortText } from "./nara/runtime/service-api.ts";
+export { collection } from "./nara/user-data/records.ts";
 /** For websites that show naras without this library (docs/how-to/embedding.md). */
 export type { EmbedNews, NaraEmbedElement, NaraEmbedEvents } from "./ui/embed/embed-element.ts";
 

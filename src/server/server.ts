@@ -168,7 +168,7 @@ async function startParts(
     lookUp: embeddedNaras.lookUp,
     takePats: pats.take,
     notify: notifier?.notify,
-    extraHandlers: notifier?.handlers,
+    pushHandlers: notifier?.handlers,
   });
   atStop(api.stop);
   const residents: OwnResidents = must(

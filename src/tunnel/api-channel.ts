@@ -6,9 +6,10 @@
  * between the nara's identity key and an ephemeral key of the server. An intermediary cannot compute it.
  * Signing only the requests would not be enough, because forged responses can make a nara delete its data.
  */
-import { chacha20poly1305 } from "@noble/ciphers/chacha.js";
+import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { sha256 } from "@noble/hashes/sha2.js";
+import { concatBytes, randomBytes } from "@noble/hashes/utils.js";
 import { fromUtf8, utf8 } from "../nara/codec/utf8.ts";
 import { relayAuthority } from "./directory.ts";
 import type { RequestHead } from "./frames.ts";
@@ -44,32 +45,47 @@ export const isMailNotification = ({ fields }: RequestHead): boolean =>
 /** The status of the response to a notification. */
 export const focusStatus = { focused: 200, away: 202 } as const;
 
-type MessageDirection = "request" | "response";
+const nonceBytes = 24;
 
+/**
+ * The client chooses a random nonce for each request, and the response uses it under a second key. A
+ * counter would not do: an intermediary can replay a welcome, so that the client derives the same keys again.
+ * Decryption returns JSON, or undefined if the body is not authentic.
+ */
 export interface ApiCipher {
-  /** Direction and sequence number form the nonce, so each pair may be used only once. */
-  encrypt(direction: MessageDirection, sequence: number, message: unknown): Uint8Array;
-  /** Returns JSON, or undefined if the body is not authentic. */
-  decrypt(direction: MessageDirection, sequence: number, body: Uint8Array): string | undefined;
+  encryptRequest(sequence: number, message: unknown): Uint8Array;
+  decryptRequest(sequence: number, request: Uint8Array): string | undefined;
+  /** Call this only once for each request. */
+  encryptResponse(request: Uint8Array, message: unknown): Uint8Array;
+  decryptResponse(request: Uint8Array, response: Uint8Array): string | undefined;
 }
 
 export function createApiCipher(sharedSecret: Uint8Array): ApiCipher {
-  const key = hkdf(sha256, sharedSecret, undefined, utf8("nara server api v1"), 32);
-  const cipherFor = (direction: MessageDirection, sequence: number) => {
-    const nonce = new Uint8Array(12);
-    nonce[0] = Number(direction === "response");
-    new DataView(nonce.buffer).setBigUint64(4, BigInt(sequence));
-    return chacha20poly1305(key, nonce);
-  };
+  const keys = hkdf(sha256, sharedSecret, undefined, utf8("nara server api v1"), 64);
+  const requestCipher = (sequence: number, request: Uint8Array) =>
+    xchacha20poly1305(keys.subarray(0, 32), nonceOf(request), utf8(String(sequence)));
+  const responseCipher = (request: Uint8Array) =>
+    xchacha20poly1305(keys.subarray(32), nonceOf(request));
   return {
-    encrypt: (direction, sequence, message) =>
-      cipherFor(direction, sequence).encrypt(utf8(JSON.stringify(message))),
-    decrypt(direction, sequence, body) {
-      try {
-        return fromUtf8(cipherFor(direction, sequence).decrypt(body));
-      } catch {
-        return undefined;
-      }
+    encryptRequest(sequence, message) {
+      const nonce = randomBytes(nonceBytes);
+      return concatBytes(nonce, requestCipher(sequence, nonce).encrypt(encodeMessage(message)));
     },
+    decryptRequest: (sequence, request) =>
+      tryDecrypt(() => requestCipher(sequence, request).decrypt(request.subarray(nonceBytes))),
+    encryptResponse: (request, message) => responseCipher(request).encrypt(encodeMessage(message)),
+    decryptResponse: (request, response) =>
+      tryDecrypt(() => responseCipher(request).decrypt(response)),
   };
+}
+
+const nonceOf = (request: Uint8Array): Uint8Array => request.subarray(0, nonceBytes);
+const encodeMessage = (message: unknown): Uint8Array => utf8(JSON.stringify(message));
+
+function tryDecrypt(decrypt: () => Uint8Array): string | undefined {
+  try {
+    return fromUtf8(decrypt());
+  } catch {
+    return undefined;
+  }
 }

@@ -122,7 +122,7 @@ test("mail that would not fit into an answer is refused", async () => {
 });
 
 test.each(["an invitation", "an acceptance", "a friend request"])(
-  "%s under the name of a nara from another village is rejected, and the real one is welcome",
+  "%s under a free name, or that of a nara from another village, is rejected, and the real one is welcome",
   async (forgery) => {
     const { open, close, done, during, mallory, sendToAna, secret, code, anaKey, clock } =
       await letterWaits();
@@ -149,6 +149,7 @@ test.each(["an invitation", "an acceptance", "a friend request"])(
     };
 
     await forge("alice");
+    await forge("unclaimed");
     expect(await done(ana.exportUserData())).not.toContain(mallory.me.publicKey);
     await done((await open("alice", elsewhere)).acceptInvitation(code));
     expect(ana.view().friends.all.map(({ name }) => name)).toEqual(["ben", "alice"]);

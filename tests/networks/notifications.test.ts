@@ -231,7 +231,7 @@ test.each([
 /** Two naras that are friends. Unlike above, Ana has no subscription yet. */
 async function startFriends(...responses: PushResponse[]) {
   const { network, store, notifier, sent, quietHours } = await start(...responses);
-  const options = { store, notify: notifier.notify, extraHandlers: notifier.handlers };
+  const options = { store, notify: notifier.notify, pushHandlers: notifier.handlers };
   const { open, close, done, connectionOf } = await startPostNetwork(options, network);
   const [ana, ben] = [await open("ana"), await open("ben")];
   await done(ben.acceptInvitation((await done(ana.invite())).code));

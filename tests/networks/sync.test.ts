@@ -175,6 +175,23 @@ test("letters are delivered on a server without sync", async () => {
   expect([phone.view().sync.state, await storedBytesOf(phone)]).toEqual(["unsupported", 0]);
 });
 
+test("mail that is only in memory is not acknowledged", async () => {
+  const { open, close, done, during, write, lettersOf } = await startServer({
+    isSyncEnabled: false,
+  });
+  const deviceStore = createMemoryDevice();
+  const ana = await open("ana", { deviceStore: { ...deviceStore, isVolatile: true } });
+  const ben = await open("ben");
+  await done(ben.acceptInvitation((await done(ana.invite())).code));
+  await write(ben, "Hello");
+  expect(await lettersOf(ana)).toEqual(["Hello"]);
+  expect(friendOf(ben).lastLetter?.state).not.toBe("delivered");
+  expect(await during(ana.syncNow())).toEqual(refuse(expect.stringContaining("no storage")));
+  await close(ana);
+  await open("ana", { deviceStore });
+  expect(friendOf(ben).lastLetter?.state).toBe("delivered");
+});
+
 test("a letter costs as much after 10,000 others as after 10, and deleting them frees space", async () => {
   const { phone, cost, write, done, storedBytesOf } = await startFriends();
   const { key } = friendOf(phone);

@@ -254,3 +254,15 @@ test("entries expire before the daily quota of one client IP fills their table",
     expect(entries * (keptMs / dayMs + 1), name).toBeLessThan(0.8 * maxEntries);
   }
 });
+
+test("a server without a data folder still syncs newcomers when its memory is full", async () => {
+  const clock = createVirtualClock();
+  const server = createMemoryServer(clock, { store: createMemoryStore(clock, 10_000) });
+  const eve = server.createConnection({ name: "eve", key: keyOf("eve") });
+  const ana = server.createConnection({ name: "ana", key: keyOf("ana") });
+  await Promise.all([eve.connect(), ana.connect()]);
+  for (let count = 0; count < 10; count++) await unwrap(append(eve, "A".repeat(1000)));
+  await unwrap(append(ana, "mine"));
+  expect(await readSegments(ana)).toEqual(["mine"]);
+  expect(await segmentIds(eve)).toHaveLength(9);
+});

@@ -82,8 +82,7 @@ test("a hostile server that has relayed the challenge can neither make nor repla
   const openTunnel = async () => {
     const { say, frames, session } = await relay.openRawTunnel("alice");
     const encryptAs = (owner: string, message: unknown) =>
-      deriveClientCipher(seedOf(owner), Buffer.from(session, "base64"))?.encrypt(
-        "request",
+      deriveClientCipher(seedOf(owner), Buffer.from(session, "base64"))?.encryptRequest(
         1,
         message,
       ) ?? new Uint8Array();

@@ -77,17 +77,18 @@ export function createTunnelApi(
     if (link.state !== "connected") return refuse("unavailable");
     link.sequence += 1;
     const { streams, cipher, sequence } = link;
-    const body = cipher.encrypt("request", sequence, { method, params });
+    const body = cipher.encryptRequest(sequence, { method, params });
     if (body.length > maxApiBodyBytes) return refuse("invalid");
     const response = await sendWholeRequest(streams, apiRequestHead(sequence), body, bounds);
     if (!response.ok) return refuse("unavailable");
     const result: v.GenericSchema<unknown, ApiResult<typeof method>> = apiMethods[method].result;
     const schema = v.variant("ok", [
       v.object({ ok: v.literal(true), value: result }),
-      v.object({ ok: v.literal(false), refusal: v.picklist(apiErrors) }),
+      v.object({ ok: v.literal(false), error: v.picklist(apiErrors) }),
     ]);
-    const json = cipher.decrypt("response", sequence, response.value.body);
-    return parseJsonAs(schema, json) ?? refuse("invalid");
+    const json = cipher.decryptResponse(body, response.value.body);
+    const parsed = parseJsonAs(schema, json);
+    return parsed?.ok ? parsed : refuse(parsed?.error ?? "invalid");
   };
 
   return {

@@ -229,6 +229,8 @@ export const friends = {
   ownInvitation: "This is your own invitation. Send it to a friend.",
   falseInvitation: (name: string) =>
     `This invitation is not from the ${name} who lives here. Ask for a new one.`,
+  unknownInviter: (name: string) =>
+    `There's no ${name} here. Ask your friend to open their nara, then try again.`,
   expiredInvitation: "This invitation has expired. Ask your friend for a new one.",
   withdrawnInvitation: "This invitation was withdrawn. Ask your friend for a new one.",
   emptyLetter: "The letter is empty. Write something first.",
@@ -244,6 +246,7 @@ export const userData = {
     "Your data can't be read on this device right now. Nothing was deleted. Reload the page.",
   writeFailed:
     "This couldn't be saved on your device. Check that it has free space, and try again.",
+  notStored: "Sync is off and this device has no storage, so your changes aren't saved anywhere.",
   tooLarge: "This is too large to save. Make it shorter.",
   quota:
     "Your backup on the server is full, so recent changes are only on this device. Save a backup file.",

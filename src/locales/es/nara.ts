@@ -209,6 +209,8 @@ export const friends: typeof english.friends = {
     "Esta invitación está incompleta. Pide que te envíen otra vez el enlace entero.",
   ownInvitation: "Esta invitación es tuya. Envíasela a un amigo.",
   falseInvitation: (name) => `Esta invitación no es del ${name} que vive aquí. Pide una nueva.`,
+  unknownInviter: (name) =>
+    `Aquí no hay nadie que se llame ${name}. Pídele que abra su nara e inténtalo de nuevo.`,
   expiredInvitation: "Esta invitación ha caducado. Pide una nueva.",
   withdrawnInvitation: "Esta invitación se ha retirado. Pide una nueva.",
   emptyLetter: "La carta está vacía. Escribe algo primero.",
@@ -223,6 +225,8 @@ export const userData: typeof english.userData = {
     "Ahora no se pueden leer tus datos en este dispositivo. No se ha borrado nada. Recarga la página.",
   writeFailed:
     "No se pudo guardar en tu dispositivo. Comprueba que tenga espacio e inténtalo de nuevo.",
+  notStored:
+    "La sincronización está desactivada y este dispositivo no tiene almacenamiento, así que tus cambios no se guardan.",
   tooLarge: "Es demasiado largo para guardarlo. Acórtalo.",
   quota:
     "Tu copia en el servidor está llena, así que los últimos cambios solo están en este dispositivo. Guarda una copia en un archivo.",

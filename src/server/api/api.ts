@@ -24,8 +24,8 @@ export interface ApiDeps
   readonly isSyncEnabled: boolean;
   /** Returns and resets the number of pats for this public key. */
   takePats(key: string): Promise<number>;
-  /** Methods that are implemented elsewhere. */
-  readonly extraHandlers?: Partial<ApiHandlers> | undefined;
+  /** Undefined if push notifications are off. */
+  readonly pushHandlers?: Partial<ApiHandlers> | undefined;
 }
 
 export interface Api {
@@ -44,7 +44,7 @@ export function createApi(deps: ApiDeps): Api {
     ...(isSyncEnabled && createSyncHandlers({ store, register })),
     ...(isSyncEnabled && createRecoveryHandlers(deps)),
     "pats.take": async (_params, { key }) => accept(await deps.takePats(key)),
-    ...deps.extraHandlers,
+    ...deps.pushHandlers,
   };
   if (!isSyncEnabled) void deleteSyncedData(store);
 

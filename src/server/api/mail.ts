@@ -117,6 +117,7 @@ export function createMailHandlers(
         expires_ms: expiresAtMs,
         refused: revoked,
       }));
+      // The value changes once a month, so that an otherwise identical update renews the entry.
       const month = currentMonth(clock);
       const value = encodeJson({ name, month, mailbox: { senders, tickets, muted } });
       const result = await inOrder(key, async () => {

@@ -100,7 +100,7 @@ export const limits = {
     leastMemoryBytes: mb,
     /** Bytes that wait for a slow disk in each table, or for the bus in each direction. */
     backlogBytes: 48 * mb,
-    /** Bytes of each table on a server without a data folder. Further writes fail. */
+    /** Bytes of each table on a server without a data folder. Above that, the least recently used entries are evicted. */
     memoryTableBytes: 256 * mb,
     /** Pictures of naras in memory, with up to 400 KB each. As many may wait to be drawn. */
     pictures: 64,
@@ -209,7 +209,7 @@ export const limits = {
     homes: { keptMs: 90 * dayMs, maxEntries: 250_000 },
     /** The key and the village of each nara that has a mailbox or a synced copy. */
     registrations: { keptMs: userDataMs, maxEntries: 150_000 },
-    /** Encrypted segments of user data, with up to 96 KB each. One user may have 256. */
+    /** Encrypted segments of user data, with up to 96 KB of base64 each. One user may have 256. */
     segments: { keptMs: userDataMs, maxEntries: 500_000 },
     /** Segments that replace larger ones while that table is full. */
     reserveSegments: { keptMs: userDataMs, maxEntries: 50_000 },

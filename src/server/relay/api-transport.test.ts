@@ -31,7 +31,7 @@ test("a request counts as memory of its client IP until its handler and its late
   const request = (sequence: number) =>
     serve(
       sequence,
-      deriveClientCipher(seed, sessionKey)?.encrypt("request", sequence, message) ?? seed,
+      deriveClientCipher(seed, sessionKey)?.encryptRequest(sequence, message) ?? seed,
     );
 
   const first = request(1);

@@ -57,12 +57,13 @@ export function openApiSession(api: Api, nara: NaraInVillage, source: Source): A
 
   const handle: ApiSession["serve"] = async (sequence, body) => {
     cipher ??= deriveServerCipher(privateKey, nara.publicKey);
-    const request = parseJsonAs(requestSchema, cipher.decrypt("request", sequence, body));
+    const request = parseJsonAs(requestSchema, cipher.decryptRequest(sequence, body));
     const isReplayed = sequence <= (seen[sequence % replayWindow] ?? 0);
     if (request === undefined || isReplayed) return refuse("forbidden");
     seen[sequence % replayWindow] = sequence;
     const result = await api.handle(caller, request.method, request.params);
-    const response = cipher.encrypt("response", sequence, result);
+    const message = result.ok ? result : { ok: false, error: result.refusal };
+    const response = cipher.encryptResponse(body, message);
     if (response.length > limits.api.perRequestBytes && !mayTransfer(response))
       return refuse("busy");
     return accept(answerOf({ head: { status: 200, fields: [] }, body: response }));

@@ -20,16 +20,18 @@ export interface TableMedium {
   remove(key: string): Promise<boolean>;
 }
 
+type OpenMedium = (tableName: string, onEvicted: (key: string) => void) => TableMedium;
+
 const sweepEveryMs = 10_000;
 
 const groupOf = (key: string): string | undefined => /^[^ /]*[ /]/.exec(key)?.[0];
 
-export function createLocalStore(clock: Clock, mediumOf: (name: string) => TableMedium): Store {
+export function createLocalStore(clock: Clock, openMedium: OpenMedium): Store {
   const tables = new Map<string, ReturnType<typeof openTable>>();
   let isClosed = false;
   return {
     table(spec) {
-      const table = tables.get(spec.name) ?? openTable(spec, mediumOf(spec.name), clock);
+      const table = tables.get(spec.name) ?? openTable(spec, openMedium, clock);
       tables.set(spec.name, table);
       if (isClosed) void table.close();
       return table;
@@ -43,8 +45,8 @@ export function createLocalStore(clock: Clock, mediumOf: (name: string) => Table
 }
 
 function openTable(
-  { keptMs, maxEntries }: TableSpec,
-  medium: TableMedium,
+  { name, keptMs, maxEntries }: TableSpec,
+  openMedium: OpenMedium,
   clock: Clock,
 ): Table & Pick<Store, "close"> {
   /** The time of the last write of each key, oldest first. */
@@ -74,6 +76,7 @@ function openTable(
     if (groups.get(group)?.size === 0) groups.delete(group);
   }
 
+  const medium = openMedium(name, forget);
   const loaded = medium.load().then((entries) => {
     const startMs = nowMs();
     entries.sort((a, b) => a[1] - b[1]);

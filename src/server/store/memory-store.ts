@@ -1,28 +1,32 @@
+import { LRUCache } from "lru-cache";
 import type { Clock } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
 import { createLocalStore } from "./local-store.ts";
 import type { Store } from "./store.ts";
 
-/** A store that forgets everything when the process ends. */
-export function createMemoryStore(clock: Clock): Store {
-  return createLocalStore(clock, () => {
-    const values = new Map<string, Uint8Array>();
-    let bytes = 0;
-    const sizeOf = (key: string): number => values.get(key)?.length ?? 0;
+/**
+ * A store that forgets everything when the process ends.
+ *
+ * One client IP can write more bytes in a few days than fit into memory. So that newcomers are still
+ * served, a table evicts its least recently used values. Devices upload them again, as after a restart.
+ */
+export function createMemoryStore(
+  clock: Clock,
+  maxTableBytes = limits.server.memoryTableBytes,
+): Store {
+  return createLocalStore(clock, (_name, onEvicted) => {
+    const values = new LRUCache<string, Uint8Array>({
+      maxSize: maxTableBytes,
+      sizeCalculation: (value) => Math.max(1, value.length),
+      dispose(_value, key, reason) {
+        if (reason === "evict") onEvicted(key);
+      },
+    });
     return {
       load: async () => [],
       read: async (key) => values.get(key)?.slice(),
-      async write(key, value) {
-        const total = bytes + value.length - sizeOf(key);
-        if (total > limits.server.memoryTableBytes) return false;
-        bytes = total;
-        values.set(key, value);
-        return true;
-      },
-      async remove(key) {
-        bytes -= sizeOf(key);
-        return values.delete(key);
-      },
+      write: async (key, value) => values.set(key, value).has(key),
+      remove: async (key) => values.delete(key),
     };
   });
 }

@@ -8,7 +8,7 @@ export interface TableSpec {
   readonly name: string;
   /** How long an entry is kept after its last put or create. Then it is deleted. */
   readonly keptMs: number;
-  /** A full table refuses new keys. It never evicts an entry that has not expired. */
+  /** A full table refuses new keys. This limit never evicts an entry. */
   readonly maxEntries: number;
 }
 

@@ -101,6 +101,7 @@ export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps)
     if (expiresAtMs <= nowMs()) return refuse(texts().expiredInvitation);
     const verdict = await verifyCard(nara, from);
     if (verdict === "unavailable") return refuse(nara.texts().refusals.notConnected);
+    if (verdict === "unknown") return refuse(texts().unknownInviter(from.name));
     return verdict === "valid" ? accept(invitation) : refuse(texts().falseInvitation(from.name));
   };
 

@@ -93,16 +93,18 @@ export const readPats = (userData: UserData): Pats =>
   userData.get(receivedPats, "all") ?? { pats: [], patCount: 0 };
 
 /**
- * Checks that the name on a card does not belong to another key. Anybody can write any card, so this
- * precedes storing a contact. The server's directory covers all villages. For a name that it does not
- * know, such as one from another server, the keyring decides.
+ * Checks that the name on a card belongs to its key. Anybody can write any card, so this precedes
+ * storing a contact. The server's directory covers all villages. For a name that it does not know, such
+ * as one from another server, the keyring decides. Only a nara without a server trusts on first use.
  */
 export async function verifyCard(
   { server, keyring }: ServiceContext,
   { name, key }: NaraCard,
-): Promise<"valid" | "impostor" | "unavailable"> {
+): Promise<"valid" | "impostor" | "unknown" | "unavailable"> {
   const owners = await server.request("directory.owners", { names: [name] });
   if (!owners.ok && server.state() !== "unsupported") return "unavailable";
   const registeredKey = owners.ok ? owners.value[0]?.publicKey : undefined;
-  return (registeredKey ?? keyring.keyOf(name) ?? key) === key ? "valid" : "impostor";
+  const knownKey = registeredKey ?? keyring.keyOf(name);
+  if (knownKey === undefined) return owners.ok ? "unknown" : "valid";
+  return knownKey === key ? "valid" : "impostor";
 }

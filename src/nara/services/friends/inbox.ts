@@ -64,7 +64,8 @@ export function createInbox(nara: ServiceContext, deps: InboxDeps): MailInbox {
     const isKnown = findFriend(userData, friendKey)?.card.name === name;
     const verdict = isKnown ? "valid" : await verifyCard(nara, mail.from);
     if (verdict === "unavailable") return false;
-    if (verdict === "impostor") return discard();
+    // Without a receipt, an honest sender retries after it has connected, and so has claimed its name.
+    if (verdict !== "valid") return discard();
     const needsReceipt = await userData.transact((transaction) =>
       accept(applyMail(mail, { userData, conversations, transaction, receivedAtMs })),
     );
@@ -79,10 +80,10 @@ export function createInbox(nara: ServiceContext, deps: InboxDeps): MailInbox {
   const acknowledging = createBackgroundTask(nara, async () => {
     const stored = [...unacknowledged];
     if (stored.length === 0) return true;
-    const state = await sync.running.flush();
-    if (state === "offline") return false;
-    // At the quota, messages stay in the mailbox, where the user's other devices find them.
-    const safe = stored.filter(([, { message }]) => state !== "quota" || message === undefined);
+    const result = await sync.running.flush();
+    if (result === "offline") return false;
+    // Messages that are not durable stay in the mailbox, where the user's other devices find them.
+    const safe = stored.filter(([, { message }]) => result === "durable" || message === undefined);
     const slots = slotsOf(safe.map(([, mail]) => mail));
     if (slots.length > 0 && !(await server.request("mail.acknowledge", { slots })).ok) return false;
     for (const [key, { message }] of safe) {

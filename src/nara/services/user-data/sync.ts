@@ -34,6 +34,9 @@ export type SyncState =
   | "off"
   | "unsupported";
 
+/** `durable`: the changes are in the synced copy or, without sync, on the device. `volatile`: there is neither. */
+type FlushResult = "durable" | "volatile" | "offline" | "quota";
+
 export interface SyncView {
   readonly state: SyncState;
   /** False if the user has turned sync off, even if the server does not know it yet. */
@@ -104,12 +107,24 @@ export const createSync = (cipher: TextCipher) =>
       () => (state === "unsupported" || state === "empty" ? undefined : intervalMs),
     );
 
-    const flush = async (): Promise<SyncState> => ((await task.run()) ? state : "offline");
+    const flush = async (): Promise<FlushResult> => {
+      if (!(await task.run())) return "offline";
+      if (state === "off" || state === "unsupported")
+        return userData.isPersistent ? "durable" : "volatile";
+      // The quota may have rejected only a recovery key.
+      return state === "quota" && replication.hasPending() ? "quota" : "durable";
+    };
 
     const syncNow = async (): Promise<Outcome<void>> => {
-      const outcome = await flush();
-      if (outcome === "offline") return refuse(nara.texts().refusals.notConnected);
-      return outcome === "quota" ? refuse(nara.texts().userData.quota) : accept(undefined);
+      const result = await flush();
+      if (result === "durable") return accept(undefined);
+      const { refusals, userData: texts } = nara.texts();
+      const errors = {
+        offline: refusals.notConnected,
+        quota: texts.quota,
+        volatile: texts.notStored,
+      };
+      return refuse(errors[result]);
     };
 
     return {
@@ -143,7 +158,7 @@ export const createSync = (cipher: TextCipher) =>
       },
       views: { sync: (): SyncView => ({ state, isEnabled: isEnabled() ?? true, syncedAtMs }) },
       commands: {
-        /** Resolves when the server has all changes so far. Also succeeds if sync is off or unsupported. */
+        /** Resolves when the server has all changes so far. Without sync, the device must have them. */
         syncNow: command({ takes: [], sends: false, run: syncNow }),
         /** Applies to all devices. Turning sync off deletes the server's copy and its recovery keys. */
         setSyncEnabled: command({
