@@ -120,7 +120,14 @@ async function startParts(
   const blocklist = watchBlocklist(options.blocklist, log);
   atStop(blocklist.stop);
   const trustedProxies = options.trustProxy;
-  const sources = createSources({ ...context, blocklist, trustedProxies, sourceLimits });
+  const { maxTableBytes } = store;
+  const sources = createSources({
+    ...context,
+    maxTableBytes,
+    blocklist,
+    trustedProxies,
+    sourceLimits,
+  });
   atStop(sources.waitForClosing);
   const rules = createRequestRules({ ...options, ...context, usesTls: certificate !== undefined });
   const shared = { ...context, store, bus, blocklist, sources, rules };
@@ -206,12 +213,15 @@ async function startParts(
     troubles: () =>
       troublesOf({ plaza: villages.first.trouble(), bus: bus.trouble(), store: store.trouble() }),
     metricsText: options.metrics
-      ? () =>
-          context.metrics.text({
-            ...relay?.gauges(),
-            ...villages.gauges(),
-            ...census.gauges(),
-          })
+      ? async () =>
+          context.metrics.text(
+            {
+              ...relay?.gauges(),
+              ...villages.gauges(),
+              ...census.gauges(),
+            },
+            await store.countEntries(),
+          )
       : undefined,
   });
   const listen = async (server: Server, port: number, optionToChange: string) => {

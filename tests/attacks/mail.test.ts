@@ -149,6 +149,8 @@ test.each(["an invitation", "an acceptance", "a friend request"])(
     };
 
     await forge("alice");
+    await open("unclaimed", { seed: "mallory of the seed", server: undefined });
+    expect(ana.runtime.keyring.keyOf("unclaimed")).toBe(mallory.me.publicKey);
     await forge("unclaimed");
     expect(await done(ana.exportUserData())).not.toContain(mallory.me.publicKey);
     await done((await open("alice", elsewhere)).acceptInvitation(code));

@@ -41,7 +41,7 @@ async function startServer(options: MemoryServerOptions = {}) {
 async function startFriends(options: MemoryServerOptions = {}) {
   const network = await startServer(options);
   const { open, done } = network;
-  const faults: { upload?: ApiError; disk?: true } = {};
+  const faults: { upload?: ApiError; recovery?: ApiError; disk?: true } = {};
   const cost = { written: 0, uploaded: 0, downloads: 0 };
   const disk = createMemoryDevice();
   const write: DeviceStore["write"] = (entries) => {
@@ -54,6 +54,7 @@ async function startFriends(options: MemoryServerOptions = {}) {
       cost.uploaded += JSON.stringify(params).length;
       if (method === "sync.read") cost.downloads += 1;
       if (method === "sync.append" && faults.upload) return refuse(faults.upload);
+      if (method === "recovery.set" && faults.recovery) return refuse(faults.recovery);
       return server.request(method, params);
     },
   });
@@ -173,6 +174,15 @@ test("letters are delivered on a server without sync", async () => {
   await write(ben, "one");
   expect(friendOf(ben).lastLetter?.state).toBe("delivered");
   expect([phone.view().sync.state, await storedBytesOf(phone)]).toEqual(["unsupported", 0]);
+});
+
+test("a rejected recovery key is an error, but does not hold up mail", async () => {
+  const { phone, ben, faults, done, during, write } = await startFriends();
+  faults.recovery = "quota";
+  await done(phone.addLinkKey());
+  expect((await during(phone.syncNow())).ok).toBe(false);
+  await write(ben, "Hello");
+  expect(friendOf(ben).lastLetter?.state).toBe("delivered");
 });
 
 test("mail that is only in memory is not acknowledged", async () => {

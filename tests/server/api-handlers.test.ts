@@ -255,14 +255,19 @@ test("entries expire before the daily quota of one client IP fills their table",
   }
 });
 
-test("a server without a data folder still syncs newcomers when its memory is full", async () => {
-  const clock = createVirtualClock();
-  const server = createMemoryServer(clock, { store: createMemoryStore(clock, 10_000) });
-  const eve = server.createConnection({ name: "eve", key: keyOf("eve") });
-  const ana = server.createConnection({ name: "ana", key: keyOf("ana") });
-  await Promise.all([eve.connect(), ana.connect()]);
-  for (let count = 0; count < 10; count++) await unwrap(append(eve, "A".repeat(1000)));
-  await unwrap(append(ana, "mine"));
-  expect(await readSegments(ana)).toEqual(["mine"]);
-  expect(await segmentIds(eve)).toHaveLength(9);
+test("one client IP cannot fill an in-memory table, however many days it takes", async () => {
+  const { clock, store, table, join } = start();
+  const ana = await join("ana");
+  await unwrap(append(ana, "before"));
+  const quota = createDailyQuota(clock, limits.daily, { maxTableBytes: store.maxTableBytes });
+  const value = new Uint8Array(32 * 1024 * 1024);
+  const results = [];
+  for (let day = 0; day < 9; day++) {
+    const put = () => table("segments").put(`eve ${day}`, value);
+    results.push(await quota.write("segments", { entries: 1, bytes: value.length }, put));
+    await clock.sleep({ days: 1 });
+  }
+  expect(new Set(results)).toEqual(new Set(["stored", "full"]));
+  await unwrap(append(await join("ben"), "after"));
+  expect(await readSegments(ana)).toEqual(["before"]);
 });

@@ -27,7 +27,7 @@ export const limits = {
     publishedBytes: { perSecond: 128 * kb, burst: 8 * mb },
     /** Processor time that the server needs to read its bytes. Above it, the source loses all connections. */
     readingMs: { perSecond: 300, burst: 600 },
-    /** Its part of mesh addresses, places on a plaza and link codes. */
+    /** Its part of mesh addresses, places on a plaza, link codes and in-memory tables. */
     share: 0.75,
     /** Places of each kind that it may have, even if they are more than its share. */
     leastPlaces: 16,
@@ -100,7 +100,7 @@ export const limits = {
     leastMemoryBytes: mb,
     /** Bytes that wait for a slow disk in each table, or for the bus in each direction. */
     backlogBytes: 48 * mb,
-    /** Bytes of each table on a server without a data folder. Above that, the least recently used entries are evicted. */
+    /** Bytes of each table on a server without a data folder. Further writes fail. */
     memoryTableBytes: 256 * mb,
     /** Pictures of naras in memory, with up to 400 KB each. As many may wait to be drawn. */
     pictures: 64,

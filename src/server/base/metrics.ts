@@ -6,7 +6,10 @@ export interface Metrics {
   refuse(reason: string): void;
   /** Records how long an answered request took. */
   observeMs(tookMs: number): void;
-  text(gauges: Readonly<Record<string, number>>): string;
+  text(
+    gauges: Readonly<Record<string, number>>,
+    entriesByTable: ReadonlyMap<string, number>,
+  ): string;
 }
 
 const counters = {
@@ -47,11 +50,14 @@ export function createMetrics(): Metrics {
         if (tookMs / 1_000 <= top) observed[at] = (observed[at] ?? 0) + 1;
       }
     },
-    text: (gauges) => {
+    text: (gauges, entriesByTable) => {
       const lines = Object.entries(gauges).flatMap(([name, value]) => [
         `# TYPE nara_relay_${name} gauge`,
         `nara_relay_${name} ${value}`,
       ]);
+      lines.push("# TYPE nara_relay_store_entries gauge");
+      for (const [table, count] of entriesByTable)
+        lines.push(`nara_relay_store_entries{table="${table}"} ${count}`);
       for (const [name, help] of Object.entries(counters)) {
         const full = `nara_relay_${name}_total`;
         const value = counts.get(name as Counter) ?? 0;

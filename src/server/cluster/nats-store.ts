@@ -44,11 +44,23 @@ const operationsAtOnce = 32;
 export function createNatsStore(link: NatsLink, log: Log): Store {
   const tables = new Map<string, ReturnType<typeof openTable>>();
   let isClosed = false;
+  /** Concurrent callers share one round of requests, so a flood on `/metrics` does not reach NATS. */
+  let counting: Promise<PromiseSettledResult<readonly [string, number]>[]> | undefined;
   return {
     table(spec) {
       const table = tables.get(spec.name) ?? openTable(spec, link, log, () => isClosed);
       tables.set(spec.name, table);
       return table;
+    },
+    async countEntries() {
+      counting ??= Promise.allSettled(
+        [...tables].map(async ([name, table]) => [name, await table.size()] as const),
+      );
+      const counts = await counting;
+      counting = undefined;
+      return new Map(
+        counts.flatMap((count) => (count.status === "fulfilled" ? [count.value] : [])),
+      );
     },
     trouble: () => [link, ...tables.values()].map((one) => one.trouble()).find(Boolean) ?? "",
     async close() {
@@ -63,7 +75,7 @@ function openTable(
   link: NatsLink,
   log: Log,
   isClosed: () => boolean,
-): Table & Pick<Store, "trouble"> & { settled(): Promise<unknown> } {
+): Table & Pick<Store, "trouble"> & { settled(): Promise<unknown>; size(): Promise<number> } {
   const stream = `KV_nara-${spec.name}`;
   const root = `$KV.nara-${spec.name}.`;
   const { inOrder, settled } = createKeyQueues();
@@ -200,6 +212,7 @@ function openTable(
     replace: (key, expected, value) => write(key, value, (copy) => replace(key, expected, copy)),
     delete: async (key) => (await onKey(key, 0, () => remove(key))) ?? false,
     list: async (prefix) => (await admit(0, () => list(prefix))) ?? [],
+    size: async () => (await attempt(({ streams }) => streams.info(stream))).state.messages,
     trouble: () => trouble,
     settled,
   };

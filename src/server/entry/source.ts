@@ -63,6 +63,7 @@ export interface SourceParts extends Pick<Source, "network" | "code"> {
   readonly limits: SourceLimits;
   /** The bytes that are kept for all sources. */
   readonly memoryOfAll: { bytes: number };
+  readonly maxTableBytes?: number | undefined;
   readonly clock: Pick<Clock, "nowNs">;
   readonly nowMs: () => number;
   onOverLimit(limit: keyof typeof overLimit): void;
@@ -105,7 +106,10 @@ export function createSource(parts: SourceParts): Source {
     network: parts.network,
     code: parts.code,
     sockets,
-    quota: createDailyQuota(parts.clock, limits.daily, () => parts.onOverLimit("quota")),
+    quota: createDailyQuota(parts.clock, limits.daily, {
+      maxTableBytes: parts.maxTableBytes,
+      onExceeded: () => parts.onOverLimit("quota"),
+    }),
     runHandler(handler) {
       handlers ??= pLimit(limits.api.concurrency);
       return handlers(handler);

@@ -48,6 +48,8 @@ export interface SourcesParts extends Pick<ServerContext, "clock" | "warn" | "me
   /** Networks whose `X-Forwarded-For` is believed. */
   readonly trustedProxies: readonly IpRange[];
   readonly blocklist: Blocklist;
+  /** See `Store.maxTableBytes`. */
+  readonly maxTableBytes?: number | undefined;
   /** Benchmarks replace `limits.source`. */
   readonly sourceLimits?: SourceLimits | undefined;
 }
@@ -84,6 +86,7 @@ export function createSources(parts: SourcesParts): Sources {
       code: createHmac("sha256", secret).update(network).digest("base64url"),
       limits: ownLimits,
       memoryOfAll,
+      maxTableBytes: parts.maxTableBytes,
       clock,
       nowMs: clock.monotonicMs,
       onOverLimit(limit) {

@@ -1,6 +1,7 @@
 /**
  * Limits the durable data that one client IP adds to each table per day (UTC). A table has capacity for
  * more than the daily quota times the lifetime of its entries, so they expire before one IP can fill it.
+ * An in-memory table has too few bytes for that, so there each IP is also limited to a share of the total.
  * The counters are in the memory of each server.
  */
 import { msOf } from "../../nara/base/nanoseconds.ts";
@@ -31,20 +32,32 @@ export const growthOf = (previous: Uint8Array | undefined, value: Uint8Array): G
   bytes: value.length - (previous?.length ?? 0),
 });
 
+interface QuotaOptions {
+  /** See `Store.maxTableBytes`. */
+  readonly maxTableBytes?: number | undefined;
+  onExceeded?(): void;
+}
+
 export function createDailyQuota(
   clock: Pick<Clock, "nowNs">,
   quotas = limits.daily,
-  onExceeded?: () => void,
+  { maxTableBytes, onExceeded }: QuotaOptions = {},
 ): DailyQuota {
-  const used = new Map<QuotaTable, Growth & { readonly day: number }>();
+  const used = new Map<
+    QuotaTable,
+    Growth & { readonly day: number; readonly totalBytes: number }
+  >();
 
   const add = (table: QuotaTable, growth: Growth): boolean => {
     const day = dayOf(msOf(clock.nowNs()));
     const before = used.get(table)?.day === day ? used.get(table) : undefined;
     const entries = Math.max(0, (before?.entries ?? 0) + growth.entries);
     const bytes = Math.max(0, (before?.bytes ?? 0) + growth.bytes);
-    const fits = entries <= quotas[table].entries && bytes <= quotas[table].bytes;
-    if (fits) used.set(table, { day, entries, bytes });
+    const totalBytes = Math.max(0, (used.get(table)?.totalBytes ?? 0) + growth.bytes);
+    const isWithinShare =
+      maxTableBytes === undefined || totalBytes <= limits.source.share * maxTableBytes;
+    const fits = isWithinShare && entries <= quotas[table].entries && bytes <= quotas[table].bytes;
+    if (fits) used.set(table, { day, entries, bytes, totalBytes });
     else onExceeded?.();
     return fits;
   };

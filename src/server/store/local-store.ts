@@ -20,22 +20,21 @@ export interface TableMedium {
   remove(key: string): Promise<boolean>;
 }
 
-type OpenMedium = (tableName: string, onEvicted: (key: string) => void) => TableMedium;
-
 const sweepEveryMs = 10_000;
 
 const groupOf = (key: string): string | undefined => /^[^ /]*[ /]/.exec(key)?.[0];
 
-export function createLocalStore(clock: Clock, openMedium: OpenMedium): Store {
+export function createLocalStore(clock: Clock, mediumOf: (name: string) => TableMedium): Store {
   const tables = new Map<string, ReturnType<typeof openTable>>();
   let isClosed = false;
   return {
     table(spec) {
-      const table = tables.get(spec.name) ?? openTable(spec, openMedium, clock);
+      const table = tables.get(spec.name) ?? openTable(spec, mediumOf(spec.name), clock);
       tables.set(spec.name, table);
       if (isClosed) void table.close();
       return table;
     },
+    countEntries: async () => new Map([...tables].map(([name, table]) => [name, table.size()])),
     trouble: () => "",
     async close() {
       isClosed = true;
@@ -45,10 +44,10 @@ export function createLocalStore(clock: Clock, openMedium: OpenMedium): Store {
 }
 
 function openTable(
-  { name, keptMs, maxEntries }: TableSpec,
-  openMedium: OpenMedium,
+  { keptMs, maxEntries }: TableSpec,
+  medium: TableMedium,
   clock: Clock,
-): Table & Pick<Store, "close"> {
+): Table & Pick<Store, "close"> & { size(): number } {
   /** The time of the last write of each key, oldest first. */
   const times = new Map<string, number>();
   /** An index for `list`: the keys by their first word. */
@@ -76,7 +75,6 @@ function openTable(
     if (groups.get(group)?.size === 0) groups.delete(group);
   }
 
-  const medium = openMedium(name, forget);
   const loaded = medium.load().then((entries) => {
     const startMs = nowMs();
     entries.sort((a, b) => a[1] - b[1]);
@@ -139,6 +137,7 @@ function openTable(
   }
 
   return {
+    size: () => times.size,
     get: (key) => inOrder(key, () => read(key)),
     put: (key, value) => write(key, value, async () => true),
     create: (key, value) => write(key, value, async () => !has(key)),

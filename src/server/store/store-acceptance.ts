@@ -32,6 +32,13 @@ export function storeAcceptance(name: string, start: () => Promise<StoreUnderTes
       expect(await table.get("alice")).toBeUndefined();
     });
 
+    test("entries are counted by table", async () => {
+      const { store, table } = await open();
+      for (const key of ["a", "b", "b", "c"]) await table.put(key, one);
+      await table.delete("a");
+      expect(await store.countEntries()).toEqual(new Map([[parcels.name, 2]]));
+    });
+
     test("keys are any text, and are listed by prefix", async () => {
       const { table } = await open();
       const keys = ["", "a", "A", "a/b", "a.b", "../a", "CON", "*", "\u00e9", "e\u0301"];

@@ -8,7 +8,7 @@ export interface TableSpec {
   readonly name: string;
   /** How long an entry is kept after its last put or create. Then it is deleted. */
   readonly keptMs: number;
-  /** A full table refuses new keys. This limit never evicts an entry. */
+  /** A full table refuses new keys. It never evicts an entry that has not expired. */
   readonly maxEntries: number;
 }
 
@@ -39,8 +39,12 @@ export interface Table {
 }
 
 export interface Store {
+  /** The capacity of each table. Undefined if only the disk limits it. */
+  readonly maxTableBytes?: number;
   /** The same name gives the same table, with the first spec. */
   table(spec: TableSpec): Table;
+  /** The approximate number of entries by table. It omits unreachable tables instead of waiting for them. */
+  countEntries(): Promise<ReadonlyMap<string, number>>;
   /** "" or why the store cannot be reached, for /readyz. Operations wait meanwhile. */
   trouble(): string;
   /** Waits for all writes. Later writes fail. */

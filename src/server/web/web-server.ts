@@ -49,7 +49,7 @@ export interface WebServerParts extends ServerContext {
   /** Why the server should get no visitors now, in a line for each part. */
   troubles(): readonly string[];
   /** The text of `/metrics`. Undefined: the path does not exist. */
-  readonly metricsText: (() => string) | undefined;
+  readonly metricsText: (() => Promise<string>) | undefined;
 }
 
 /** `/mqtt` is the first village, `/mqtt?village=2` the second, and `/mqtt/NAME` that of a website. */
@@ -113,7 +113,7 @@ function createRoutes(parts: WebServerParts): WebRoutes {
     // Only this way of writing the path was checked by the stricter rules.
     if (metricsText === undefined || pathOf(env.request) !== "/metrics") return next();
     const type = "text/plain; version=0.0.4; charset=utf-8";
-    return body(metricsText(), 200, { "content-type": type });
+    return body(await metricsText(), 200, { "content-type": type });
   });
   routes.route("/", createEmbedNews(parts));
   routes.route("/", createPatRoute(parts));

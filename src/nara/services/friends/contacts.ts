@@ -94,8 +94,8 @@ export const readPats = (userData: UserData): Pats =>
 
 /**
  * Checks that the name on a card belongs to its key. Anybody can write any card, so this precedes
- * storing a contact. The server's directory covers all villages. For a name that it does not know, such
- * as one from another server, the keyring decides. Only a nara without a server trusts on first use.
+ * storing a contact. The server's directory covers all villages, and all naras that it has met on its plaza.
+ * The keyring trusts on first use and reserves no name, so it decides only if there is no server.
  */
 export async function verifyCard(
   { server, keyring }: ServiceContext,
@@ -103,8 +103,7 @@ export async function verifyCard(
 ): Promise<"valid" | "impostor" | "unknown" | "unavailable"> {
   const owners = await server.request("directory.owners", { names: [name] });
   if (!owners.ok && server.state() !== "unsupported") return "unavailable";
-  const registeredKey = owners.ok ? owners.value[0]?.publicKey : undefined;
-  const knownKey = registeredKey ?? keyring.keyOf(name);
-  if (knownKey === undefined) return owners.ok ? "unknown" : "valid";
+  const knownKey = owners.ok ? owners.value[0]?.publicKey : (keyring.keyOf(name) ?? key);
+  if (knownKey === undefined) return "unknown";
   return knownKey === key ? "valid" : "impostor";
 }

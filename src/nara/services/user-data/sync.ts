@@ -117,8 +117,9 @@ export const createSync = (cipher: TextCipher) =>
 
     const syncNow = async (): Promise<Outcome<void>> => {
       const result = await flush();
-      if (result === "durable") return accept(undefined);
       const { refusals, userData: texts } = nara.texts();
+      // Unlike mail, a new passkey or link also depends on its recovery key.
+      if (result === "durable") return state === "quota" ? refuse(texts.quota) : accept(undefined);
       const errors = {
         offline: refusals.notConnected,
         quota: texts.quota,
