@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { accept, refuse } from "../nara/base/outcome.ts";
 import { english } from "../nara/base/texts.ts";
+import { mintIdentity } from "../nara/identity/identity.ts";
 import { createIdleNara } from "../nara/testing/idle-nara.ts";
 import { isHostCommand } from "./parse-to-host.ts";
 import { accepted, ask, createTestHost, visit } from "./testing/test-host.ts";
@@ -16,6 +17,27 @@ test("a command that neither the host nor a service has is refused", async () =>
   const answer = await ask(host, await visit(host), "dance" as "wave", ["fox"]);
   expect(answer).toEqual(refuse("There is no command “dance”."));
 });
+
+test.each([
+  { state: "empty", hasUserData: false, steps: 0, replaced: 0 },
+  { state: "unsupported", hasUserData: false, steps: 0, replaced: 0 },
+  { state: "empty", hasUserData: false, steps: 1, replaced: 1 },
+  { state: "unsupported", hasUserData: true, steps: 0, replaced: 1 },
+  { state: "offline", hasUserData: false, steps: 0, replaced: 1 },
+] as const)(
+  "signing in discards only an empty newborn: %o",
+  async ({ steps, replaced, ...sync }) => {
+    const host = createTestHost();
+    const page = await visit(host);
+    host.naras
+      .running()
+      .at(-1)
+      ?.change({ sync: { ...sync, isEnabled: true, syncedAtMs: undefined }, plant: { steps } });
+    const { soulText: soul, name } = mintIdentity(new Uint8Array(32).fill(7));
+    expect(await ask(host, page, "sign-in", { soul, name })).toEqual(accept(undefined));
+    expect(await ask(host, page, "replaced-naras", {})).toHaveProperty("value.length", replaced);
+  },
+);
 
 test("a command that fails with an error is answered too", async () => {
   const host = createTestHost();

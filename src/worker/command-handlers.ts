@@ -148,6 +148,10 @@ export function createCommandHandler(
       const nara = runner.nara();
       return nara.ok ? nara.value.importUserData(backup.userData) : nara;
     }),
+    "sign-in": inTurn(async (soul) => {
+      const next = identityOf(soul, texts());
+      return next.ok ? runner.changeIdentity(next.value, { discardsNewborn: true }) : next;
+    }),
     "start-anew": inTurn(() => runner.changeIdentity(mintIdentity(random.bytes(32)))),
     "replaced-naras": inTurn(async () =>
       accept(
@@ -162,7 +166,9 @@ export function createCommandHandler(
         ({ identity }) => id === undefined || identity.id === id,
       );
       if (replaced === undefined) return refuse(texts().host.tooLate);
-      return runner.changeIdentity(replaced.identity, { settings: replaced.settings });
+      return runner.changeIdentity(replaced.identity, {
+        continuation: { settings: replaced.settings },
+      });
     }),
     "use-here": inTurn(runner.useHere),
     "sign-out": inTurn(runner.signOut),

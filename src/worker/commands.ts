@@ -56,6 +56,8 @@ export const commands = {
   "inspect-soul": takes(backup).returns<InspectedSoul>(),
   /** Replaces the stored soul, and merges the user data of its backup. */
   "import-soul": takes(backup).returns<void>(),
+  /** Replaces the stored soul too, but an empty newborn is discarded and cannot be brought back. */
+  "sign-in": takes(v.object({ soul: text, name: text })).returns<void>(),
   /** Mints a new soul in place of the one that is stored. */
   "start-anew": takes(nothing).returns<void>(),
   /** The naras that were replaced in the last day, the newest one first. */

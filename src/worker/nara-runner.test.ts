@@ -413,7 +413,7 @@ test("a nara that was opened on another device rests here, until the person brin
   await visit(other);
   host.naras.first().openOnOtherDevice();
   await host.pass(20);
-  expect(stateOf(page)).toEqual({ status: "on-other-device", name: "zorro" });
+  expect(stateOf(page)).toEqual({ status: "on-other-device", name: "zorro", isSyncOff: false });
   expect(host.naras.first().calls).toEqual(["start", "stop without chau"]);
   expect(other.naras.all).toEqual([]);
   expect(await ask(host, page, "play", ["bob", "rock"])).toMatchObject({
@@ -475,7 +475,9 @@ test("a nara that was offline syncs before it leaves to another device", async (
   const host = createTestHost();
   await visit(host);
   const nara = host.naras.first();
-  nara.change({ sync: { state: "offline", isEnabled: true, syncedAtMs: undefined } });
+  nara.change({
+    sync: { state: "offline", isEnabled: true, hasUserData: true, syncedAtMs: undefined },
+  });
   nara.openOnOtherDevice();
   await host.pass(20);
   expect(nara.calls).toEqual(["start", "sync", "stop without chau"]);

@@ -25,6 +25,7 @@ import {
   namedSoulOf,
   recentlyReplaced,
 } from "./identities.ts";
+import { isEmptyNewborn } from "./is-empty-newborn.ts";
 import type { Locks } from "./locks.ts";
 import { checkPlazaUrl } from "./plaza-choice.ts";
 import type { HostState, NaraCopy, ToHost } from "./protocol.ts";
@@ -75,7 +76,7 @@ export interface NaraRunner {
    * Stores another identity and runs it instead. With a `continuation`, the nara goes on with its
    * settings, life and memories. Call it inside `inTurn` only.
    */
-  changeIdentity(next: Identity, continuation?: Continuation): Promise<Outcome<void>>;
+  changeIdentity(next: Identity, options?: ChangeIdentityOptions): Promise<Outcome<void>>;
   /** Runs the nara here again that another device has taken over. Call it inside `inTurn` only. */
   useHere(): Promise<Outcome<void>>;
   /** Stops the nara, and deletes the cookie and all stored data. Call it inside `inTurn` only. */
@@ -98,6 +99,12 @@ type StartingHello = Pick<
   "origin" | "bringsNara" | "invitation" | "copy"
 >;
 
+interface ChangeIdentityOptions {
+  readonly continuation?: Continuation;
+  /** If the current nara is an empty newborn, it is not stored among the replaced ones. */
+  readonly discardsNewborn?: boolean;
+}
+
 /** What a nara takes along when it goes on here. */
 interface Continuation extends Partial<Pick<NaraCopy, "life" | "memories">> {
   readonly settings?: Settings;
@@ -119,6 +126,7 @@ type Phase =
   | {
       readonly is: "on-other-device";
       readonly identity: Identity;
+      readonly isSyncOff: boolean;
       /** For the case that the person brings the nara back. */
       readonly continuation: Continuation;
       readonly unlock: Cancel;
@@ -279,9 +287,10 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     const continuation = await copyOf(old);
     if (!isRunning(nara)) return;
     old.stopWatching();
-    enter({ is: "on-other-device", identity, continuation, unlock });
+    const { state, isEnabled } = nara.view().sync;
+    const isSyncOff = !isEnabled || state === "unsupported";
+    enter({ is: "on-other-device", identity, isSyncOff, continuation, unlock });
     // The device may have been offline until now. The other one pulls when it gets its tunnel back.
-    const { state } = nara.view().sync;
     if (state === "syncing" || state === "offline")
       await waitAtMost(clock, finalSyncTimeoutMs, nara.syncNow());
     await waitAtMost(clock, stopTimeoutMs, nara.stopWithoutChau());
@@ -345,7 +354,8 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     );
   };
 
-  const changeIdentity: NaraRunner["changeIdentity"] = async (next, continuation) => {
+  const changeIdentity: NaraRunner["changeIdentity"] = async (next, options = {}) => {
+    const { continuation, discardsNewborn } = options;
     const stopsBefore = stops;
     const old = phase;
     if (old.is === "stopped" || old.is === "elsewhere") return refuse(whyNoNara(old, texts()));
@@ -359,7 +369,16 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     const unlock = keepsLock ? old.unlock : await locks.tryTake(await lockOf(next));
     if (unlock === undefined) return refuse(texts().host.closeOtherTab(next.name));
     const replaced = isSame || !("identity" in old) ? undefined : old.identity;
-    const written = await replaceSoul(next, replaced, continuation?.settings);
+    const isDiscarded =
+      discardsNewborn &&
+      old.is === "running" &&
+      parts.storage.state() === "working" &&
+      isEmptyNewborn(old.nara.view());
+    const written = await replaceSoul(
+      next,
+      isDiscarded ? undefined : replaced,
+      continuation?.settings,
+    );
     if (!written.ok) {
       if (!keepsLock) unlock();
       return written;
@@ -489,7 +508,7 @@ function stateOf(phase: Phase, storage: StorageState, restoredId: string | undef
     case "elsewhere":
       return { status: "elsewhere", name: phase.identity.name };
     case "on-other-device":
-      return { status: "on-other-device", name: phase.identity.name };
+      return { status: "on-other-device", name: phase.identity.name, isSyncOff: phase.isSyncOff };
     case "running":
       return {
         status: "running",

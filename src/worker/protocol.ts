@@ -159,4 +159,4 @@ export type HostState =
   /** Another host of this browser profile runs this nara. */
   | { readonly status: "elsewhere"; readonly name: string }
   /** Another device has opened the soul later, and runs this nara. */
-  | { readonly status: "on-other-device"; readonly name: string };
+  | { readonly status: "on-other-device"; readonly name: string; readonly isSyncOff: boolean };

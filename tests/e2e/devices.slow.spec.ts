@@ -157,6 +157,59 @@ test("signing out warns, and leaves nothing in any tab", async ({ page, context 
   await expect(ownName(otherTab)).not.toContainText(name);
 });
 
+test("signing out shows a recovery link that the user may not have saved", async ({ page }) => {
+  await visitAfterBirth(page, url);
+  await openSetting(page, "Recovery");
+  await button(page, "Show recovery link").click();
+  const link = await shownCode(page);
+  await visit(page, url);
+  await openSetting(page, "Sign out");
+  await expect(page.getByText("Save this link first.")).toBeVisible();
+  expect(await shownCode(page)).toBe(link);
+  await button(page, "Sign out anyway").scrollIntoViewIfNeeded();
+  await inspect(page, "save-link");
+});
+
+test("linking discards an empty newborn, and turning sync off warns on both devices", async ({
+  page: phone,
+  browser,
+}) => {
+  const laptop = await browser.newPage();
+  await visitAfterBirth(laptop, url);
+  await laptop.reload();
+  const signIn = laptop.getByRole("link", { name: "I already have a nara" });
+  await signIn.click();
+  await laptop.getByText("Use another device").click();
+
+  const name = await visitAfterBirth(phone, url);
+  await openSetting(phone, "Add a device");
+  const code = await shownCode(phone);
+  await expect(phone.getByText("Don't share it")).toBeVisible();
+  await expect(phone.getByLabel("Code", { exact: true })).toHaveCount(0);
+  await button(phone, "Enter a code instead").scrollIntoViewIfNeeded();
+  await inspect(phone, "add-device");
+  await laptop.getByLabel("Code", { exact: true }).fill(code);
+  await button(laptop, "Continue").click();
+  await continueAs(laptop, name);
+  await expect(useHereButton(phone)).toBeVisible();
+  await expect(phone.getByText("Sync is off")).toHaveCount(0);
+  await expect(signIn).toHaveCount(0);
+  await openView(laptop, "/settings");
+  const sync = laptop.getByRole("region", { name: "Sync" });
+  await expect(sync).toContainText("Backed up");
+  await sync.getByRole("checkbox").click();
+  await expect(sync).toContainText("Each letter will arrive on only one device.");
+  await button(laptop, "Turn off and delete").click();
+  await expect(sync).toContainText("Everything stays on this device.");
+  await expect(laptop.getByText("Bring back")).toHaveCount(0);
+  await useHereButton(phone).click();
+  await expect(laptop.getByText("Each letter arrives on only one device.")).toBeVisible();
+  await laptop.context().close();
+
+  await phone.goto(`${url}/sign-in#${code}`);
+  await expect(phone.getByText("This code is wrong, used or expired.")).toBeVisible();
+});
+
 test("a link asks before it replaces a nara that has user data", async ({ page, browser }) => {
   const stranger = await browser.newPage();
   await visitAfterBirth(stranger, url);

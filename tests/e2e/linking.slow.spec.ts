@@ -52,8 +52,12 @@ test("either device can show the code, and the nara stays online", async ({ page
   const desktop = await phoneBrowser.newPage();
   await desktop.goto(`${server.url}/sign-in`);
   await desktop.getByText("Use another device").click();
+  await expect(desktop.getByLabel("Code", { exact: true })).toBeVisible();
+  await expect(qrCode(desktop)).toHaveCount(0);
+  await desktop.getByRole("button", { name: "Show a code instead" }).click();
   showToCamera(cameraFile, await pixelsOf(qrCode(desktop)));
   await openSetting(phone, "Add a device");
+  await phone.getByRole("button", { name: "Enter a code instead" }).click();
   await phone.getByRole("button", { name: "Scan" }).click();
   await continueAs(desktop, name);
   await expect(useHereButton(phone)).toBeVisible();

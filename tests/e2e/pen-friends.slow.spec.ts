@@ -136,7 +136,8 @@ test("they become friends, write across a restart, play, and take their letters 
   await person(browser)(async (page) => {
     await visitAfterBirth(page, server.url);
     await openView(page, "/settings");
-    await page.getByText("Restore a backup", { exact: true }).click();
+    await page.locator("summary").getByText("I already have a nara").click();
+    await page.getByText("Use a backup file").click();
     await page.getByLabel("Backup file").setInputFiles(backup);
     await button(page, `Restore ${ana}`).click();
     await expect(page.getByRole("dialog")).toHaveCount(0);

@@ -31,13 +31,18 @@ test("a backup brings a nara back after its person has started over", async ({ p
   const backup = await downloading;
 
   await page.getByText("Start over").click();
+  await expect(
+    page.getByText(/other devices.*recovery link stay with your old nara/),
+  ).toBeVisible();
   await page.getByLabel("New name").fill("quiet-fern");
   await page.getByRole("button", { name: "Preview" }).click();
   await page.getByRole("button", { name: "Start over as quiet-fern" }).click();
   await page.getByRole("link", { name: `Bring back ${name}` }).click();
   await expect(page.getByRole("button", { name: `Bring back ${name}` })).toBeVisible();
 
-  await page.getByText("Restore a backup").click();
+  await expect(page.getByText("Restore a backup")).toHaveCount(0);
+  await page.locator("summary").getByText("I already have a nara").click();
+  await page.getByText("Use a backup file").click();
   await page.getByLabel("Backup file").setInputFiles({
     name: backup.suggestedFilename(),
     mimeType: "text/plain",

@@ -81,7 +81,8 @@ test("a soul that is imported in another browser gets its note back", async ({ b
   expect(second.name).not.toBe(first.name);
   await (await openNotebook(second.page)).getByLabel("Your note").fill("a draft of another nara");
   await second.page.keyboard.press("Escape");
-  const newSettings = await openSettings(second.page, "Restore a backup");
+  const newSettings = await openSettings(second.page, "I already have a nara");
+  await newSettings.getByText("Use a backup file").click();
   await newSettings.getByLabel("Or its text").fill(soul ?? "");
   await newSettings.getByRole("button", { name: "Check" }).click();
   await expect(newSettings.getByText("Your notebook has unsaved text")).toBeVisible();

@@ -2,7 +2,9 @@
 export const devices = {
   code: {
     label: "Code",
-    invalid: "A code has 20 letters and digits.",
+    invalid: "Check the code for typos. It has 21 letters and digits.",
+    enterInstead: "Enter a code instead",
+    showInstead: "Show a code instead",
     scan: "Scan",
     camera: "Camera",
     noCamera: "The camera cannot be used. Type the code instead.",
@@ -21,7 +23,7 @@ export const devices = {
     typeThere: (isSecondWay: boolean) =>
       `${isSecondWay ? "Or open" : "Open"} this page on the other device, choose “I already have a nara”, and type this code:`,
     warning:
-      "The code works once, for five minutes. Show it to nobody else, because anybody who has it gets your nara.",
+      "The code works once, for five minutes. Don't share it: anyone who has it gets your nara.",
     enterCode:
       "If the other device shows a code, scan or enter it here. Never enter a code from a message or a website: its sender would get your nara.",
     send: "Send",
@@ -40,8 +42,8 @@ export const devices = {
     file: "Use a backup file",
     pasteLink: "Paste your recovery link",
     openThere: "On the other device, open Me › Settings › Add a device.",
-    enterThere: "You can scan or type this code there:",
-    enterHere: "You can scan or type its code here.",
+    enterThere: "Choose “Enter a code instead” there, then scan or type this code:",
+    enterHere: "Then scan or type its code here.",
     stillInSafari:
       "Is your nara in Safari? Open it there, choose Me › Settings › Add a device, and copy the code. Then paste it here.",
     continue: "Continue",
@@ -96,6 +98,7 @@ export const devices = {
         "This may be the only copy of your nara. Without a backup, you will lose it for good.",
       unsynced:
         "Your latest changes are only on this device. Without a backup, you will lose them.",
+      onlyLink: "Save this link first. You will need it to sign in again.",
       noWayBack:
         "You have no passkey or recovery link. Unless you have another device or a backup, you will not be able to sign in again.",
       unknown:
@@ -117,6 +120,7 @@ export const devices = {
   otherDevice: {
     title: "Your nara is open on another device",
     explanation: (name: string) => `${name} runs on one device at a time.`,
+    syncOff: "Sync is off. Each letter arrives on only one device.",
     useHere: "Use here",
   },
   otherTab: {
@@ -129,7 +133,7 @@ export const devices = {
     busy: "The server is busy. Try again in a few minutes.",
     codeUsed: "This code has already been used. Get a new one.",
     unknownCode: (host: string) =>
-      `There is no nara for this code at ${host}. Get a new code, and open the same address on both devices.`,
+      `This code is wrong, used or expired. Get a new one, and check that ${host} is open on both devices.`,
     badLink: "This link is incomplete. Check that you copied all of it.",
     notFound:
       "The server has no copy of this nara. Sync may have been turned off. Use another device or a backup file.",

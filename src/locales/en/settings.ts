@@ -23,7 +23,6 @@ export const settings = {
   keeping: "Keep your nara",
   whyBackup: "Keep your backup file private: whoever has it can be your nara.",
   saveBackup: "Save a backup",
-  restore: "Restore a backup",
   startOver: "Start over",
 };
 
@@ -43,7 +42,7 @@ export const sync = {
   },
   deleting: "Sync is off. The server's copy will be deleted as soon as the server can be reached.",
   turnOffWarning:
-    "This deletes the server's copy and stops sync on all your devices. Your passkey, your recovery link and automatic recovery will stop working. Nothing is deleted from this device.",
+    "This deletes the server's copy and stops sync on all your devices. Each letter will arrive on only one device. Your passkey, your recovery link and automatic recovery will stop working. Nothing is deleted from this device.",
   turnOff: "Turn off and delete",
 };
 
@@ -59,6 +58,7 @@ export const name = {
   },
   whatChanges:
     "With a new name, your nara gets a new body and a new character. The others meet it as a stranger.",
+  whatStays: "Your other devices, your passkey and your recovery link stay with your old nara.",
   newName: "New name",
   newNameHint: "Use small letters, digits and hyphens, like noisy-bear-189.",
   preview: "Preview",

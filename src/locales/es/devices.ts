@@ -3,7 +3,9 @@ import type * as english from "../en/devices.ts";
 export const devices: typeof english.devices = {
   code: {
     label: "Código",
-    invalid: "Un código tiene 20 letras y cifras.",
+    invalid: "Revisa que el código esté bien escrito. Tiene 21 letras y cifras.",
+    enterInstead: "Introducir un código",
+    showInstead: "Mostrar un código",
     scan: "Escanear",
     camera: "Cámara",
     noCamera: "No se puede usar la cámara. Escribe el código.",
@@ -22,7 +24,7 @@ export const devices: typeof english.devices = {
     typeThere: (isSecondWay) =>
       `${isSecondWay ? "O abre" : "Abre"} esta página en el otro dispositivo, elige «Ya tengo un nara» y escribe este código:`,
     warning:
-      "El código sirve una vez, durante cinco minutos. No se lo muestres a nadie más, porque quien lo tenga se queda con tu nara.",
+      "El código sirve una vez, durante cinco minutos. No lo compartas: quien lo tenga se queda con tu nara.",
     enterCode:
       "Si el otro dispositivo muestra un código, escanéalo o escríbelo aquí. Nunca escribas un código de un mensaje o de un sitio web: quien lo envió se quedaría con tu nara.",
     send: "Enviar",
@@ -41,8 +43,8 @@ export const devices: typeof english.devices = {
     file: "Usar una copia de seguridad",
     pasteLink: "Pega tu enlace de recuperación",
     openThere: "En el otro dispositivo, abre Yo › Ajustes › Añadir un dispositivo.",
-    enterThere: "Puedes escanear o escribir allí este código:",
-    enterHere: "Puedes escanear o escribir aquí su código.",
+    enterThere: "Elige allí «Introducir un código» y escanea o escribe este:",
+    enterHere: "Luego escanea o escribe aquí su código.",
     stillInSafari:
       "¿Tu nara está en Safari? Ábrelo allí, elige Yo › Ajustes › Añadir un dispositivo y copia el código. Luego pégalo aquí.",
     continue: "Continuar",
@@ -97,6 +99,7 @@ export const devices: typeof english.devices = {
         "Puede que tu nara solo exista aquí. Sin una copia de seguridad, lo perderás para siempre.",
       unsynced:
         "Tus últimos cambios solo están en este dispositivo. Sin una copia de seguridad, los perderás.",
+      onlyLink: "Guarda primero este enlace. Lo necesitarás para volver a entrar.",
       noWayBack:
         "No tienes llave de acceso ni enlace de recuperación. Sin otro dispositivo o una copia de seguridad, no podrás volver a entrar.",
       unknown:
@@ -118,6 +121,7 @@ export const devices: typeof english.devices = {
   otherDevice: {
     title: "Tu nara está abierto en otro dispositivo",
     explanation: (name) => `${name} solo puede estar en un dispositivo a la vez.`,
+    syncOff: "La sincronización está desactivada. Cada carta llega a un solo dispositivo.",
     useHere: "Usar aquí",
   },
   otherTab: {
@@ -129,7 +133,7 @@ export const devices: typeof english.devices = {
     busy: "El servidor está ocupado. Vuelve a intentarlo en unos minutos.",
     codeUsed: "Este código ya se usó. Genera uno nuevo.",
     unknownCode: (host) =>
-      `No hay ningún nara con este código en ${host}. Genera un código nuevo y abre la misma dirección en los dos dispositivos.`,
+      `Este código es incorrecto, ya se usó o caducó. Genera uno nuevo y comprueba que tienes abierto ${host} en los dos dispositivos.`,
     badLink: "El enlace está incompleto. Comprueba que lo copiaste entero.",
     notFound:
       "El servidor no tiene ninguna copia de este nara. Puede que se haya desactivado la sincronización. Usa otro dispositivo o una copia de seguridad.",

@@ -22,7 +22,6 @@ export const settings: typeof english.settings = {
   keeping: "Conserva a tu nara",
   whyBackup: "No compartas el archivo de tu copia: quien lo tenga puede ser tu nara.",
   saveBackup: "Guardar una copia",
-  restore: "Restaurar una copia",
   startOver: "Empezar de cero",
 };
 
@@ -42,7 +41,7 @@ export const sync: typeof english.sync = {
   deleting:
     "La sincronización está desactivada. La copia del servidor se borrará en cuanto haya conexión.",
   turnOffWarning:
-    "Esto borra la copia del servidor y detiene la sincronización en todos tus dispositivos. Tu llave de acceso, tu enlace de recuperación y la recuperación automática dejarán de funcionar. No se borra nada de este dispositivo.",
+    "Esto borra la copia del servidor y detiene la sincronización en todos tus dispositivos. Cada carta llegará a un solo dispositivo. Tu llave de acceso, tu enlace de recuperación y la recuperación automática dejarán de funcionar. No se borra nada de este dispositivo.",
   turnOff: "Desactivar y borrar",
 };
 
@@ -57,6 +56,8 @@ export const name: typeof english.name = {
   },
   whatChanges:
     "Con otro nombre, tu nara tendrá otro cuerpo y otro carácter. Para los demás será un desconocido.",
+  whatStays:
+    "Tus otros dispositivos, tu llave de acceso y tu enlace de recuperación seguirán vinculados a tu nara anterior.",
   newName: "Nombre nuevo",
   newNameHint: "Usa minúsculas, cifras y guiones, como en oso-ruidoso-189.",
   preview: "Vista previa",

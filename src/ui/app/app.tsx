@@ -62,7 +62,7 @@ const Screen = () => {
       </Match>
       <Match when={elsewhere(client.host())}>{(found) => <Elsewhere name={found().name} />}</Match>
       <Match when={onOtherDevice(client.host())}>
-        {(found) => <OnOtherDevice name={found().name} />}
+        {(found) => <OnOtherDevice name={found().name} isSyncOff={found().isSyncOff} />}
       </Match>
       <Match when={websiteOf(client.host())}>
         {(website) => <AmongReaders website={website()} />}

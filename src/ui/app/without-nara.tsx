@@ -33,7 +33,7 @@ export const NoNara = (props: Pick<Extract<HostState, { status: "no-nara" }>, "r
 };
 
 /** Shown instead of the nara while it runs on another device. */
-export const OnOtherDevice = (props: { readonly name: string }) => {
+export const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff: boolean }) => {
   const { client } = usePage();
   const { otherDevice: texts, signOut } = useTexts("devices");
   const answer = createAnswer();
@@ -42,6 +42,9 @@ export const OnOtherDevice = (props: { readonly name: string }) => {
       <h1>{texts.title}</h1>
       <div class="leaf">
         <p>{texts.explanation(props.name)}</p>
+        <Show when={props.isSyncOff}>
+          <p class="notice">{texts.syncOff}</p>
+        </Show>
         <button
           type="button"
           class="primary"

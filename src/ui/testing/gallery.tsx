@@ -34,7 +34,7 @@ const first = (): HostState => {
     case "elsewhere":
       return { status: "elsewhere", name: "noisy-bear-189" };
     case "other-device":
-      return { status: "on-other-device", name: "noisy-bear-189" };
+      return { status: "on-other-device", name: "noisy-bear-189", isSyncOff: false };
     default:
       return runningState(count, now, mine);
   }

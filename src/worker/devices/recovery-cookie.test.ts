@@ -40,9 +40,14 @@ async function open(
   });
   const host = createTestHost({ ...profile, cookie });
   const enterSync = (state: SyncState) => {
-    host.naras
-      .running()[0]
-      ?.change({ sync: { state, isEnabled: state !== "off", syncedAtMs: undefined } });
+    host.naras.running()[0]?.change({
+      sync: {
+        state,
+        isEnabled: state !== "off",
+        hasUserData: state !== "empty",
+        syncedAtMs: undefined,
+      },
+    });
     return host.pass(20);
   };
   return { browser, host, page: await visit(host), enterSync };

@@ -225,7 +225,7 @@ function firstView({ name, id, bondValid }: Identity, address: string): NaraView
   const sample = sampleView(0, 0);
   return {
     ...sample,
-    sync: { state: "empty", isEnabled: true, syncedAtMs: undefined },
+    sync: { state: "empty", isEnabled: true, hasUserData: false, syncedAtMs: undefined },
     me: { ...sample.me, name, id, bondValid },
     plaza: { state: "connecting", address, attempt: 1 },
   };

@@ -41,6 +41,8 @@ export interface SyncView {
   readonly state: SyncState;
   /** False if the user has turned sync off, even if the server does not know it yet. */
   readonly isEnabled: boolean;
+  /** Whether the user has named or made anything. Unlike `empty`, it is also known without a server. */
+  readonly hasUserData: boolean;
   /** When the state was last `synced` since the nara started, in Unix milliseconds. */
   readonly syncedAtMs: number | undefined;
 }
@@ -157,7 +159,14 @@ export const createSync = (cipher: TextCipher) =>
           await waitAtMost(nara, flushTimeoutMs, task.run());
         task.stop();
       },
-      views: { sync: (): SyncView => ({ state, isEnabled: isEnabled() ?? true, syncedAtMs }) },
+      views: {
+        sync: (): SyncView => ({
+          state,
+          isEnabled: isEnabled() ?? true,
+          hasUserData: isEnabled() !== undefined,
+          syncedAtMs,
+        }),
+      },
       commands: {
         /** Resolves when the server has all changes so far. Without sync, the device must have them. */
         syncNow: command({ takes: [], sends: false, run: syncNow }),

@@ -89,7 +89,7 @@ export const AddDevice = () => {
       <Show when={!canSync(page.client) || !isSynced()}>
         <p class="notice">{canSync(page.client) ? texts.notSynced : texts.noSync}</p>
       </Show>
-      <EnterOrShowCode enter={<EnterCode />} show={<ShowCode />} />
+      <EnterOrShowCode initial="show" enter={<EnterCode />} show={<ShowCode />} />
     </>
   );
 };

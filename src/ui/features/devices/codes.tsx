@@ -11,14 +11,27 @@ import { parseLinkCode } from "./link-code.ts";
 import "./devices.css";
 
 interface EnterOrShowCodeProps {
+  readonly initial: "enter" | "show";
   readonly enter: JSX.Element;
   readonly show: JSX.Element;
 }
 
-/** Phones have a camera, and computers are easier to scan, so the likely way comes first. */
+/** Offers one direction at a time, with a button that switches to the other. */
 export const EnterOrShowCode = (props: EnterOrShowCodeProps) => {
-  const ways = [props.show, <hr />, props.enter];
-  return <>{matchMedia("(pointer: coarse)").matches ? ways.toReversed() : ways}</>;
+  const texts = useTexts("devices").code;
+  const [isEntering, setEntering] = createSignal(props.initial === "enter");
+  return (
+    <>
+      <Show when={isEntering()} fallback={props.show}>
+        {props.enter}
+      </Show>
+      <p class="buttons">
+        <button type="button" class="link" onClick={() => setEntering(!isEntering())}>
+          {isEntering() ? texts.showInstead : texts.enterInstead}
+        </button>
+      </p>
+    </>
+  );
 };
 
 interface ShownCodeProps {

@@ -1,5 +1,6 @@
 /** Shows the nara that was found, and asks before using it. Any website can open a link to a nara of its own. */
 import { Show } from "solid-js";
+import { isEmptyNewborn } from "../../../worker/is-empty-newborn.ts";
 import { followNews } from "../../base/follow-news.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
@@ -28,21 +29,15 @@ export const ConfirmNara = ({ nara, isKeptGuest, onDone, onCancel }: ConfirmNara
     const host = client.host();
     if (nara.same) return undefined;
     if (host.status !== "running") return "name" in host ? host.name : undefined;
-    return client.view.sync.state === "empty" ? undefined : client.view.me.name;
+    return isEmptyNewborn(client.view) ? undefined : client.view.me.name;
   };
 
-  const closeUndoNotice = async (): Promise<void> => {
-    const replaced = await client.ask("replaced-naras", {});
-    const latest = replaced.ok ? replaced.value[0] : undefined;
-    if (latest !== undefined) flags.set(`undo-notice-closed-${latest.replacedAtMs}`, true);
-  };
   const accept = async (): Promise<void> => {
     const { soul, name } = nara;
-    const isWorthUndoing = isKeptGuest || replacedName() !== undefined;
+    const command = isKeptGuest ? "import-soul" : "sign-in";
     flags.set("birth-shown", true);
-    if (!(await answer.waitFor(client.ask("import-soul", { soul, name }))).ok) return;
+    if (!(await answer.waitFor(client.ask(command, { soul, name }))).ok) return;
     if (isKeptGuest) letServerRemember(name);
-    if (!isWorthUndoing) void closeUndoNotice();
     onDone();
   };
 

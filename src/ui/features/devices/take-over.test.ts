@@ -4,7 +4,7 @@ import { createTakeOver } from "./take-over.ts";
 
 type Host = ReturnType<NaraClient["host"]>;
 const running: Host = { status: "running", village: "" };
-const replaced: Host = { status: "on-other-device", name: "alice" };
+const replaced: Host = { status: "on-other-device", name: "alice", isSyncOff: false };
 
 function openPage(first: Host) {
   let host = first;

@@ -1,10 +1,10 @@
 /** The home page's ways into recovery: signing in for the owner of a newborn, and the one-time offer of a passkey or link. */
-import { createResource, Match, Switch } from "solid-js";
+import { createResource, Show } from "solid-js";
 import { Link, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 
 export const RecoveryNotices = () => {
-  const { client, lastLooks } = usePage();
+  const { client } = usePage();
   const { view } = client;
   const { offer: texts, signIn } = useTexts("devices");
   const { open } = useViews();
@@ -22,8 +22,8 @@ export const RecoveryNotices = () => {
     const isDue = view.friends.all.length > 0 || isLaterDay() === true;
     return isUpToDate && isDue && !isOfferClosed && !hasLink && passkeys === 0;
   };
-  const isNewborn = (): boolean =>
-    lastLooks === undefined && (view.sync.state === "empty" || view.sync.state === "unsupported");
+  // A device that has just signed in has no user data until its first sync ends.
+  const isNewborn = (): boolean => !view.sync.hasUserData && view.sync.state !== "syncing";
   // If this cannot be stored, the offer stays, and the storage notice says why.
   const close = (): void => void client.ask("closeRecoveryOffer", []);
   const accept = (): void => {
@@ -32,8 +32,8 @@ export const RecoveryNotices = () => {
     else open("recovery");
   };
   return (
-    <Switch>
-      <Match when={isOffered()}>
+    <>
+      <Show when={isOffered()}>
         <p class="notice">
           {texts.why}{" "}
           <button type="button" class="link" onClick={accept}>
@@ -43,14 +43,14 @@ export const RecoveryNotices = () => {
             {texts.decline}
           </button>
         </p>
-      </Match>
-      <Match when={isNewborn()}>
+      </Show>
+      <Show when={isNewborn()}>
         <p class="notice">
           <Link view="signIn" class="link">
             {signIn.title}
           </Link>
         </p>
-      </Match>
-    </Switch>
+      </Show>
+    </>
   );
 };

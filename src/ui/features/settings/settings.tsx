@@ -15,7 +15,6 @@ import { Dialog } from "../../components/dialog.tsx";
 import { createSettingChanges, Fold, Select, TextField, Toggle } from "../../components/fields.tsx";
 import { AddDevice } from "../devices/add-device.tsx";
 import { RecoveryOptions } from "../devices/recovery-options.tsx";
-import { ImportSoul } from "./backup.tsx";
 import { formatMinute, parseMinute } from "./clock-time.ts";
 import { MutedNaras } from "./muted-naras.tsx";
 import { NotificationSwitch } from "./notification-switch.tsx";
@@ -59,9 +58,6 @@ export const Settings = () => {
             <Answer answer={backup} />
           </div>
         </div>
-        <Fold title={texts.restore}>
-          <ImportSoul presentName={page.client.view.me.name} onDone={() => open("home")} />
-        </Fold>
         <Show when={hasServer}>
           <Fold title={useTexts("titles").views.recovery()}>
             <RecoveryOptions />
@@ -69,10 +65,10 @@ export const Settings = () => {
           <Fold title={devices.add.title}>
             <AddDevice />
           </Fold>
-          <Fold title={devices.signIn.title}>
-            <SignIn onDone={() => open("home")} />
-          </Fold>
         </Show>
+        <Fold title={devices.signIn.title}>
+          <SignIn onDone={() => open("home")} />
+        </Fold>
         <Fold title={texts.startOver}>
           <StartOver />
         </Fold>

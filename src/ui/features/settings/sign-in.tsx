@@ -164,6 +164,7 @@ export const SignIn = (props: SignInProps) => {
           <Fold title={texts.device}>
             <p>{texts.openThere}</p>
             <EnterOrShowCode
+              initial="enter"
               enter={
                 <>
                   <p>{texts.enterHere}</p>

@@ -3,17 +3,19 @@ import { createResource, Show } from "solid-js";
 import type { Outcome } from "../../../nara/base/outcome.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
+import { ShownCode } from "../devices/codes.tsx";
 import { canSync } from "../devices/recovery-options.tsx";
+import { linkWithSecret } from "../devices/sign-in-link.ts";
 import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 import { fetchReplacedNaras } from "./fetch-replaced-naras.ts";
 import { saveBackup } from "./save-backup.ts";
 
-type Risk = "none" | "onlyCopy" | "unsynced" | "noWayBack" | "unknown";
+type Risk = "none" | "onlyCopy" | "unsynced" | "onlyLink" | "noWayBack" | "unknown";
 
 export const SignOut = () => {
   const page = usePage();
   const { client } = page;
-  const { signOut: texts, offer } = useTexts("devices");
+  const { signOut: texts, offer, recovery } = useTexts("devices");
   const answer = createAnswer();
   const replaced = fetchReplacedNaras(client);
   const [isSynced, { refetch }] = createResource(async () => (await client.ask("syncNow", [])).ok);
@@ -23,8 +25,17 @@ export const SignOut = () => {
     const { sync, recoveryKeys } = client.view;
     if (!canSync(client) || sync.state === "empty") return "onlyCopy";
     if (!isSynced()) return "unsynced";
-    return recoveryKeys.passkeys > 0 || recoveryKeys.hasLink ? "none" : "noWayBack";
+    if (recoveryKeys.passkeys > 0) return "none";
+    // The link exists once it has been shown, which does not mean that the user has saved it.
+    return recoveryKeys.hasLink ? "onlyLink" : "noWayBack";
   };
+  const [link] = createResource(
+    () => risk() === "onlyLink",
+    async () => {
+      const key = await answer.waitFor(client.ask("addLinkKey", []));
+      return key.ok ? linkWithSecret("signIn", key.value) : undefined;
+    },
+  );
   const signOut = async (): Promise<Outcome<void>> => {
     // Data may have changed since the user read the warning. A new risk needs a new confirmation.
     if (isSynced() && !(await refetch())) return { ok: true, value: undefined };
@@ -38,6 +49,13 @@ export const SignOut = () => {
         <p role="status" classList={{ notice: risk() !== "none" }}>
           {texts.risks[risk()]}
         </p>
+        <Show when={risk() === "onlyLink" && link()}>
+          {(shown) => (
+            <ShownCode code={shown()} scanned={undefined}>
+              {recovery.keepLink}
+            </ShownCode>
+          )}
+        </Show>
         <Show when={replaced()?.length}>
           <p class="help">{texts.alsoReplaced}</p>
         </Show>

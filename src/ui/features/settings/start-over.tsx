@@ -42,6 +42,7 @@ export const StartOver = () => {
   return (
     <form onSubmit={preview}>
       <p>{texts.whatChanges}</p>
+      <p>{texts.whatStays}</p>
       <TextField
         label={texts.newName}
         value={name()}
