@@ -76,8 +76,9 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
     await missedEventsAreFetched(page);
     await openView(page, "/under-the-hood/events");
     const memories = page.getByRole("dialog");
+    // The page fetches from one resident, which has heard every hey_there, but may not know of a direct tease.
     // The list renders only its first rows, so the test searches for the whole text.
-    const text = `${me} teases ${you}`;
+    const text = `${me} says hey there`;
     await memories.getByLabel("Search").fill(text);
     await expect(memories.getByRole("listitem").first()).toContainText(text);
     return page;

@@ -27,7 +27,7 @@ test("the sleeping nara of a person keeps its latest nickname, and is still know
   expect(rememberedPeople(browser)).toMatchObject([{ name: asleep.name, nickname: "Ben" }]);
 });
 
-test("an absent nara is shown only if its looks are known", () => {
+test("a nara that this page has never seen online is shown only if its looks are known", () => {
   const withKnownLooks = createKnownLooks(openBrowser());
   withKnownLooks([fox]);
   const absent = (name: string): NeighbourView => ({ ...fox, name, online: "OFFLINE" });
@@ -38,6 +38,13 @@ test("an absent nara is shown only if its looks are known", () => {
     absent("with-status"),
   ]);
   expect(shown.map(({ name }) => name)).toEqual([fox.name, "with-status"]);
+});
+
+test("a neighbour who leaves before its first newspaper stays in the list", () => {
+  const withKnownLooks = createKnownLooks(openBrowser());
+  withKnownLooks([beforeNewspaper(fox)]);
+  const offline = beforeNewspaper({ ...fox, online: "OFFLINE" });
+  expect(withKnownLooks([offline])).toEqual([offline]);
 });
 
 test("a nara with the same name and another key does not get these looks", () => {

@@ -9,8 +9,8 @@ import { browserBadge } from "./names.ts";
 import { type PageValues, parseJson } from "./page-values.ts";
 
 /**
- * Remembers the looks that are known, and fills in those that are missing. Leaves out absent naras without looks:
- * the guides tell a nara about hundreds of strangers that it has never met.
+ * Remembers the looks that are known, and fills in those that are missing. Omits absent naras without looks,
+ * unless this page has seen them online: the guides tell a nara about hundreds of strangers that it has never met.
  */
 export type WithKnownLooks = (neighbours: readonly NeighbourView[]) => readonly NeighbourView[];
 
@@ -36,6 +36,8 @@ const readStored = (values: PageValues): string => values.read(storageKey) ?? ""
 export const createKnownLooks = (values: PageValues): WithKnownLooks => {
   let stored = "";
   let known = new Map<string, string>();
+  /** The previous result. A neighbour can leave before its first newspaper has arrived. */
+  let shownKeys = new Set<string>();
 
   /** Other tabs add looks, too. */
   const readAgain = (): void => {
@@ -58,12 +60,14 @@ export const createKnownLooks = (values: PageValues): WithKnownLooks => {
   return (neighbours) => {
     readAgain();
     remember(neighbours);
-    return neighbours.flatMap((one) => {
+    const shown = neighbours.flatMap((one) => {
       if (isCharacterKnown(one)) return one;
       const looks = known.get(keyOf(one));
       if (looks !== undefined) return { ...one, ...JSON.parse(looks) };
-      return one.online === "ONLINE" ? one : [];
+      return one.online === "ONLINE" || shownKeys.has(keyOf(one)) ? one : [];
     });
+    shownKeys = new Set(shown.map(keyOf));
+    return shown;
   };
 };
 

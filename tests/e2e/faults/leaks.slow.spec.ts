@@ -9,7 +9,7 @@ const server = serverForAllTests("--residents", "2", "--calm-residents");
 const hoodTabs = ["nara", "table", "events", "memory", "connection"];
 /** In the first rounds, the views load and the diary fills. */
 const firstRounds = 3;
-const rounds = 5;
+const rounds = 11;
 
 test.describe.configure({ timeout: 480_000 });
 
@@ -64,13 +64,21 @@ test("nothing piles up in many rounds through all views", async ({ page, context
   const neighbour = await firstNeighbourName(page);
   const cdp = await context.newCDPSession(page);
   for (let round = 0; round < firstRounds; round++) await visitAllViews(page, neighbour);
-  const before = await countOpenThings(cdp);
-  for (let round = 0; round < rounds; round++) await visitAllViews(page, neighbour);
-  const after = await countOpenThings(cdp);
+  const counts = [await countOpenThings(cdp)];
+  for (let round = 0; round < rounds; round++) {
+    await visitAllViews(page, neighbour);
+    counts.push(await countOpenThings(cdp));
+  }
+  // A leak grows in every round. The scene and the diary grow only in those in which a resident acts.
+  const medianGrowth = (kind: "listeners" | "timers" | "nodes") =>
+    counts
+      .slice(1)
+      .map((count, round) => count[kind] - counts[round]![kind])
+      .sort((a, b) => a - b)[Math.floor(rounds / 2)];
 
-  expect.soft(after.connections).toBe(1);
-  // The nara lives on meanwhile, so its scene and its diary change a little.
-  expect.soft(after.listeners - before.listeners).toBeLessThan(rounds);
-  expect.soft(after.timers - before.timers).toBeLessThan(rounds);
-  expect.soft(after.nodes - before.nodes).toBeLessThan(200);
+  // Only the worker opens the database.
+  expect.soft(counts.at(-1)?.connections).toBe(0);
+  expect.soft(medianGrowth("listeners")).toBeLessThan(1);
+  expect.soft(medianGrowth("timers")).toBeLessThan(1);
+  expect.soft(medianGrowth("nodes")).toBeLessThan(40);
 });

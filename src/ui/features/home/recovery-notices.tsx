@@ -45,7 +45,7 @@ export const RecoveryNotices = () => {
         </p>
       </Show>
       <Show when={isNewborn()}>
-        <p class="notice">
+        <p class="notice sign-in-offer">
           <Link view="signIn" class="link">
             {signIn.title}
           </Link>
