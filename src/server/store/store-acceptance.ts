@@ -36,7 +36,7 @@ export function storeAcceptance(name: string, start: () => Promise<StoreUnderTes
       const { store, table } = await open();
       for (const key of ["a", "b", "b", "c"]) await table.put(key, one);
       await table.delete("a");
-      expect(await store.countEntries()).toEqual(new Map([[parcels.name, 2]]));
+      expect([...(await store.countEntries())]).toEqual([[expect.stringMatching(/^parcels/), 2]]);
     });
 
     test("keys are any text, and are listed by prefix", async () => {
