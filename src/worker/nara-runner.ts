@@ -25,10 +25,9 @@ import {
   namedSoulOf,
   recentlyReplaced,
 } from "./identities.ts";
-import { isEmptyNewborn } from "./is-empty-newborn.ts";
 import type { Locks } from "./locks.ts";
 import { checkPlazaUrl } from "./plaza-choice.ts";
-import type { HostState, NaraCopy, ToHost } from "./protocol.ts";
+import { type HostState, isEmptyNewborn, type NaraCopy, type ToHost } from "./protocol.ts";
 import type { SettingChange, Settings } from "./settings.ts";
 import type { SoulStore } from "./soul-store.ts";
 import type { HostStorage, StorageState } from "./storage.ts";

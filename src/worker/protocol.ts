@@ -160,3 +160,12 @@ export type HostState =
   | { readonly status: "elsewhere"; readonly name: string }
   /** Another device has opened the soul later, and runs this nara. */
   | { readonly status: "on-other-device"; readonly name: string; readonly isSyncOff: boolean };
+
+/**
+ * Whether a nara can be discarded without loss: it has no user data, here or at the server, and its
+ * plant shows that the user has not come back on a second day.
+ */
+export const isEmptyNewborn = ({ sync, plant }: NaraView): boolean =>
+  !sync.hasUserData &&
+  (sync.state === "empty" || sync.state === "unsupported") &&
+  plant.steps === 0;

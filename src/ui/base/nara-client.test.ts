@@ -60,7 +60,7 @@ test("a page says hello once, and shows what the host sends", () => {
   expect(client.view.clockSkewMs).toBe(7);
 });
 
-test("a stranger without looks is a neighbour only while it is online", () => {
+test("a stranger without looks becomes a neighbour when it is first seen online", () => {
   const host = createQuietHost();
   const client = createNaraClient(host, clientTexts, createKnownLooks(openBrowser()));
   host.say(alive("a"));
@@ -71,7 +71,7 @@ test("a stranger without looks is a neighbour only while it is online", () => {
     host.say({ type: "delta", epoch: "a", seq: at + 1, delta });
     return client.view.neighbours.length;
   });
-  expect(counts).toEqual([3, 4, 3]);
+  expect(counts).toEqual([3, 4, 4]);
 });
 
 test("changed neighbours keep their places, new ones come last, and removed ones disappear", () => {

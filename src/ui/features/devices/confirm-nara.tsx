@@ -1,6 +1,6 @@
 /** Shows the nara that was found, and asks before using it. Any website can open a link to a nara of its own. */
 import { Show } from "solid-js";
-import { isEmptyNewborn } from "../../../worker/is-empty-newborn.ts";
+import { isEmptyNewborn } from "../../../worker/protocol.ts";
 import { followNews } from "../../base/follow-news.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
