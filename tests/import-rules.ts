@@ -45,6 +45,7 @@ const naraFilesForPages = [
   "src/nara/events/quips.ts",
   "src/nara/view/personal-entries.ts",
   "src/nara/services/friends/limits.ts",
+  "src/nara/services/dreams/places.ts",
 ];
 
 const isNaraForPages = (target: string, typeOnly: boolean): boolean =>

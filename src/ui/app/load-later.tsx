@@ -1,27 +1,17 @@
 /** Loads the views that the first screen does not need (docs/explanation/loading.md). */
-import { type Component, createResource, createSignal, Show } from "solid-js";
-import { NotLoaded } from "../components/part.tsx";
+import { type Component, createSignal, Show, untrack } from "solid-js";
+import { loadOnDemand } from "../components/on-demand.ts";
 
 type LaterViews = typeof import("./later-views.ts");
 
-/** After this time, a view says that its script is missing. The download goes on. */
-const patienceMs = 8000;
-
 const [loaded, setLoaded] = createSignal<LaterViews>();
 const loadViews = async (): Promise<LaterViews> => setLoaded(await import("./later-views.ts"));
-
-const loadInTime = (): Promise<LaterViews> =>
-  new Promise((resolve, reject) => {
-    const fail = (): void => reject(new NotLoaded(loadViews));
-    setTimeout(fail, patienceMs);
-    loadViews().then(resolve, fail);
-  });
 
 /** A view that appears when the script of all later views has been loaded. It must be inside a `Part`. */
 export const loadLater =
   <Props extends object>(pick: (views: LaterViews) => Component<Props>): Component<Props> =>
   (props) => {
-    const [views] = createResource(() => loaded() ?? loadInTime());
+    const views = loadOnDemand(loadViews, untrack(loaded));
     return (
       <Show when={views()} keyed>
         {(found) => pick(found)(props)}
