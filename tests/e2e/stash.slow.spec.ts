@@ -35,7 +35,8 @@ async function profileIn(browser: Browser) {
 }
 
 async function openNotebook(page: Page): Promise<Locator> {
-  await openView(page, "/notebook");
+  await openView(page, "/under-the-hood/memory");
+  await page.getByRole("link", { name: "Open notebook" }).click();
   return page.getByRole("dialog", { name: "Notebook" });
 }
 

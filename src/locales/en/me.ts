@@ -6,16 +6,16 @@ export const me = {
   places: {
     nara: { label: "Its life", meaning: "Its days and its friends" },
     album: { label: "Album", meaning: "Postcards, stamps and games" },
-    notebook: { label: "Notebook", meaning: "A secret that friends keep for you" },
     settings: { label: "Settings", meaning: "Nickname, language, backup" },
     about: { label: "Help", meaning: "What is a nara?" },
-    hood: { label: "Under the hood", meaning: "For the curious" },
+    hood: { label: "Under the hood", meaning: "Events, connection, notebook" },
   },
 };
 
 /** The note and the friends that keep it. */
 export const notebook = {
   title: "Notebook",
+  open: "Open notebook",
   introduction: "Friends of your nara keep this note for you. Only you can read it.",
   note: "Your note",
   tooLong: (bytes: number) => `The note is ${bytes === 1 ? "1 byte" : `${bytes} bytes`} too long.`,

@@ -78,7 +78,6 @@ export const profile = {
 /** How a nara lives. */
 export const life = {
   title: "Its life",
-  awake: "When it was awake, as far as your nara knows",
   teasesMost: <Part>(friend: Part) => ["Its favourite target is ", friend, "."],
   teasedMostBy: <Part>(friend: Part) => ["It is teased most by ", friend, "."],
   place: <Part>(place: number, cloutLink: (words: string) => Part) => [
@@ -86,7 +85,6 @@ export const life = {
     cloutLink(`${ordinal(place)} in clout`),
     ", as your nara sees it.",
   ],
-  barrio: (name: string) => `It lives in the ${name} neighbourhood.`,
 };
 
 /** How a tease or a wave reached the neighbour. */

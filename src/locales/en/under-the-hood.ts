@@ -16,6 +16,7 @@ export const hood = {
     memory: "Memory",
   },
   inspected: "Inspect",
+  uptime: "Uptime",
   character: "Character",
   traits: {
     agreeableness: "Agreeableness",

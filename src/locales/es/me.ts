@@ -5,15 +5,15 @@ export const me: typeof english.me = {
   places: {
     nara: { label: "Su vida", meaning: "Sus días y sus amigos" },
     album: { label: "Álbum", meaning: "Postales, sellos y partidas" },
-    notebook: { label: "Cuaderno", meaning: "Un secreto que te guardan tus amigos" },
     settings: { label: "Ajustes", meaning: "Apodo, idioma, copia de seguridad" },
     about: { label: "Ayuda", meaning: "¿Qué es un nara?" },
-    hood: { label: "Bajo el capó", meaning: "Para curiosos" },
+    hood: { label: "Bajo el capó", meaning: "Eventos, conexión, cuaderno" },
   },
 };
 
 export const notebook: typeof english.notebook = {
   title: "Cuaderno",
+  open: "Abrir el cuaderno",
   introduction: "Los amigos de tu nara te guardan esta nota. Solo tú puedes leerla.",
   note: "Tu nota",
   tooLong: (bytes) => `A la nota le ${bytes === 1 ? "sobra 1 byte" : `sobran ${bytes} bytes`}.`,

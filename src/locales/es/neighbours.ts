@@ -66,7 +66,6 @@ export const profile: typeof english.profile = {
 
 export const life: typeof english.life = {
   title: "Su vida",
-  awake: "Cuándo estuvo despierto, por lo que sabe tu nara",
   teasesMost: (friend) => ["Le hace bromas sobre todo a ", friend, "."],
   teasedMostBy: (friend) => ["Quien más bromas le hace es ", friend, "."],
   place: (place, cloutLink) => [
@@ -74,7 +73,6 @@ export const life: typeof english.life = {
     cloutLink(`el puesto ${place} en fama`),
     ", según tu nara.",
   ],
-  barrio: (name) => `Vive en el barrio ${name}.`,
 };
 
 export const deedResults: typeof english.deedResults = {

@@ -12,6 +12,7 @@ export const hood: typeof english.hood = {
     memory: "Memoria",
   },
   inspected: "Inspeccionar",
+  uptime: "Tiempo en línea",
   character: "Carácter",
   traits: {
     agreeableness: "Amabilidad",

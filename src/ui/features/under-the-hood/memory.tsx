@@ -1,4 +1,4 @@
-/** How full the memory is, what was forgotten and why, and memories as a file. */
+/** How full the memory is, what was forgotten and why, a link to the notebook, and memories as a file. */
 import { createSignal, Show } from "solid-js";
 import type { LossReason, MemoryOfKind } from "../../../nara/view/view.ts";
 import {
@@ -7,6 +7,7 @@ import {
   maxMemoryEvents,
   minMemoryEvents,
 } from "../../../worker/protocol.ts";
+import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Bar } from "../../components/bar.tsx";
@@ -17,7 +18,7 @@ import { DropTable, Section, Table } from "./parts.tsx";
 
 export const Memory = () => {
   const { client, catalogue } = usePage();
-  const { memory: texts, common, kindNames } = catalogue;
+  const { memory: texts, common, kindNames, notebook } = catalogue;
   const { memory } = client.view;
   const { answer, change } = createSettingChanges();
   const choose = (some: Partial<MemoryChoice>) =>
@@ -65,6 +66,13 @@ export const Memory = () => {
             [texts.forgottenColumn, forgottenOf],
           ]}
         />
+      </Section>
+      <Section title={notebook.title} help={notebook.introduction}>
+        <div class="buttons">
+          <Link view="notebook" class="button">
+            {notebook.open}
+          </Link>
+        </div>
       </Section>
       <MemoryFile />
     </>

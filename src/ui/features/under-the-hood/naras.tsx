@@ -2,7 +2,7 @@
 
 import { createMemo, createSignal, For, Show } from "solid-js";
 import { buzzLevel } from "../../../locales/formats.ts";
-import type { MeView, NeighbourView } from "../../../nara/view/view.ts";
+import type { Barrio, MeView, NeighbourView } from "../../../nara/view/view.ts";
 import { HoodLink, nameSearch, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
@@ -16,6 +16,7 @@ import { legendOf, shownFlair } from "./badges.ts";
 import { Beliefs } from "./beliefs.tsx";
 import { Checkpoints } from "./checkpoints.tsx";
 import { Fact, Section, Table } from "./parts.tsx";
+import { Uptime } from "./uptime.tsx";
 
 /** @param props.name "" for my own nara. Events can also tell of a nara that is no neighbour. */
 export const OneNara = (props: { readonly name: string }) => {
@@ -45,6 +46,7 @@ export const OneNara = (props: { readonly name: string }) => {
         {(shown) => (
           <>
             <Beliefs name={shown} neighbour={neighbour()} />
+            <Uptime name={shown} />
             <Show when={shown === me.name ? me : neighbour()}>
               {(nara) => <Details nara={nara()} />}
             </Show>
@@ -55,6 +57,8 @@ export const OneNara = (props: { readonly name: string }) => {
     </>
   );
 };
+
+const formatBarrio = ({ emoji, name }: Barrio): string => `${emoji} ${name}`;
 
 /** What a nara tells about itself. */
 const Details = (props: { readonly nara: MeView | NeighbourView }) => {
@@ -77,6 +81,9 @@ const Details = (props: { readonly nara: MeView | NeighbourView }) => {
                 </Fact>
               )}
             </For>
+            <Show when={props.nara.barrio.name}>
+              <Fact name={texts.columns.barrio}>{formatBarrio(props.nara.barrio)}</Fact>
+            </Show>
           </dl>
         </Section>
         <Section title={flair.title}>
@@ -166,7 +173,7 @@ export const NeighbourTable = () => {
           [columns.firstSeen, (one) => ago(one.firstSeenAtMs)],
           [columns.restarts, (one) => one.restarts],
           [columns.mood, (one) => common.buzz[buzzLevel(one.buzz)]],
-          [columns.barrio, ({ barrio }) => `${barrio.emoji} ${barrio.name}`],
+          [columns.barrio, ({ barrio }) => formatBarrio(barrio)],
         ]}
       />
     </Show>

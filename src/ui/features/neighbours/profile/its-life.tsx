@@ -1,7 +1,7 @@
 /** The sections of a nara's page: what it did lately, what it shares with my nara, and how it lives. */
 
-import { For, Index, type JSX, Show } from "solid-js";
-import type { Barrio, FriendView } from "../../../../nara/view/view.ts";
+import { For, type JSX, Show } from "solid-js";
+import type { FriendView } from "../../../../nara/view/view.ts";
 import { useAlbum } from "../../../base/album.ts";
 import { askNara } from "../../../base/ask-nara.ts";
 import { Link } from "../../../base/navigation.tsx";
@@ -9,7 +9,6 @@ import { usePage, useTexts } from "../../../base/page-context.ts";
 import { NaraName } from "../../../components/nara-name.tsx";
 import { latestFirst, Stories, useStories } from "../../home/diary/diary.tsx";
 import { souvenirsOf } from "../../post/souvenir.ts";
-import { type AwakeDay, awakeDays } from "./awake-days.ts";
 import { sharedMemories } from "./shared-memories.ts";
 
 const askEveryMs = 15_000;
@@ -85,11 +84,9 @@ export const YouTwoFriends = (props: { readonly friend: FriendView }) => {
   );
 };
 
-export const ItsLife = (props: { readonly name: string; readonly barrio?: Barrio | undefined }) => {
-  const { now } = usePage();
+export const ItsLife = (props: { readonly name: string }) => {
   const texts = useTexts("life");
   const life = askNara("life", () => ({ name: props.name }), { everyMs: askEveryMs }).value;
-  const days = () => awakeDays(life()?.online ?? [], now());
   const friend = (name: string) => (
     <Link view="nara" subject={name}>
       <NaraName name={name} />
@@ -113,36 +110,7 @@ export const ItsLife = (props: { readonly name: string; readonly barrio?: Barrio
             </li>
           )}
         </Show>
-        <Show when={props.barrio?.name}>{(name) => <li>{texts.barrio(name())}</li>}</Show>
       </ul>
-      <Show when={days().length > 0}>
-        <p class="help">{texts.awake}</p>
-        <ul class="awake">
-          <Index each={days()}>{(day) => <Day day={day()} />}</Index>
-        </ul>
-      </Show>
     </Section>
-  );
-};
-
-const Day = (props: { readonly day: AwakeDay }) => {
-  const { age } = useTexts("common");
-  const { weekday } = useTexts("dates");
-  return (
-    <li>
-      <span>{weekday(props.day.startMs)}</span>
-      <svg aria-hidden="true">
-        <Index each={props.day.spans}>
-          {(span) => (
-            <rect
-              x={`${100 * span().from}%`}
-              width={`${100 * Math.max(0.006, span().to - span().from)}%`}
-              height="100%"
-            />
-          )}
-        </Index>
-      </svg>
-      <span class="soft">{age(props.day.awakeMs)}</span>
-    </li>
   );
 };

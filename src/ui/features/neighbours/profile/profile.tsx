@@ -175,16 +175,12 @@ export const Profile = (props: { readonly subject: string }) => {
         <YouTwo name={name()} knowsCharacter={!lacksLooks()} />
       </Show>
       <Show when={known()}>
-        {(one) => (
-          <>
-            <ItsLife name={name()} barrio={one().barrio} />
-            <div class="buttons">
-              {/* The first one, because it stays in its place when it opens. */}
-              <EmbedOffer name={name()} />
-              <ShareNara name={name()} />
-            </div>
-          </>
-        )}
+        <ItsLife name={name()} />
+        <div class="buttons">
+          {/* The first one, because it stays in its place when it opens. */}
+          <EmbedOffer name={name()} />
+          <ShareNara name={name()} />
+        </div>
       </Show>
       <Show when={neighbour()?.publicKey !== "" && neighbour()}>
         {(one) => <MuteAndRemove nara={one()} friend={friend()} />}

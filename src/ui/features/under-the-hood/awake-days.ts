@@ -1,5 +1,5 @@
 /** When a nara was awake on each of the last days. */
-import type { OnlinePeriod } from "../../../../nara/view/view.ts";
+import type { OnlinePeriod } from "../../../nara/view/view.ts";
 
 export interface AwakeDay {
   /** The beginning of the day in this time zone. */
