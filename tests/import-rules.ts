@@ -101,6 +101,7 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "components",
     "features/notebook",
     "features/game",
+    "features/dreams",
     "features/post",
     "features/scene",
     "features/devices",

@@ -30,6 +30,11 @@ export interface CreatureLayers {
   readonly body: string;
 }
 
+export interface BodyExtent {
+  readonly head: number;
+  readonly foot: number;
+}
+
 /** The looks of a nara of which nothing is known. */
 export const unknownLooks: CreatureLooks = {
   name: "",
@@ -45,13 +50,12 @@ const footY = 43;
 
 export function drawCreature(looks: CreatureLooks, choices: DrawingChoices = {}): CreatureLayers {
   const { mood = "awake", withoutEyes = false, idPrefix = "nara" } = choices;
-  if (parseHex(looks.aura.primary) === undefined) return drawEgg(idPrefix);
-  const silhouette = silhouetteOf(looks.id === "" ? looks.name : looks.id);
+  if (isEgg(looks)) return drawEgg(idPrefix);
+  const silhouette = silhouetteFor(looks);
   const colours = creatureColours(looks);
   const expression = expressionOf(mood, looks.personality);
   const { stretch = 1, tilt = 0, turn: [turnX, turnY] = [0, 0] } = expression;
   const { shape, halfWidth, top, bottom, hole, bias } = silhouette;
-  const isAsleep = mood === "asleep" || mood === "stirring";
 
   const eyeX = shape === "ring" ? 10 : Math.round(halfWidth * 0.3 + bias);
   const eyeY = Math.round({ tall: -7, wide: 0, ring: 1, round: 0, cluster: 0 }[shape] + bias * 2);
@@ -59,24 +63,41 @@ export function drawCreature(looks: CreatureLooks, choices: DrawingChoices = {})
   const turned = hole > 0 ? 0.5 : halfWidth / 42;
   const face = `<g transform="translate(${short(turnX * turned)} ${short(eyeY + turnY * turned)}) scale(1.12)">${drawFace(expression, eyeX, colours)}</g>`;
   const worn = `<g transform="translate(0 ${short(-top)}) rotate(-7)">${drawWorn(looks.trendEmoji ?? "")}</g>`;
-  // A sleeper lies on the ground.
-  const foot = isAsleep ? footY + 5 : footY;
+  const { head, foot } = extentOf(silhouette, mood, stretch);
   const posture = `translate(0 ${foot}) scale(${short(stretch ** -0.6)} ${stretch}) translate(0 ${short(-bottom)}) rotate(${tilt})`;
-  const headY = foot - (top + bottom) * stretch;
 
   return {
-    ground: drawGround(silhouette, colours, isAsleep, idPrefix),
+    ground: drawGround(silhouette, colours, isLying(mood), idPrefix),
     body:
       `<g transform="${posture}" stroke-linecap="round" stroke-linejoin="round">` +
       `${drawSkin(silhouette, colours, idPrefix)}${withoutEyes ? "" : face}${worn}</g>` +
-      (mood === "asleep" ? drawSnore(halfWidth * 0.8, headY, colours) : ""),
+      (mood === "asleep" ? drawSnore(halfWidth * 0.8, head, colours) : ""),
   };
+}
+
+/** Where the body begins and ends on the y axis of {@link drawCreature}, without a hat. */
+export function measureCreature(looks: CreatureLooks, mood: Mood): BodyExtent {
+  if (isEgg(looks)) return { head: -38, foot: 47 };
+  return extentOf(silhouetteFor(looks), mood, expressionOf(mood, looks.personality).stretch);
 }
 
 /** A whole SVG file with a square picture, in which fog and hats have room. */
 export function creatureSvg(looks: CreatureLooks, choices?: DrawingChoices, pixels = 152): string {
   const { ground, body } = drawCreature(looks, choices);
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="-76 -76 152 152" width="${pixels}" height="${pixels}">${ground}${body}</svg>`;
+}
+
+const isEgg = ({ aura }: CreatureLooks): boolean => parseHex(aura.primary) === undefined;
+
+const isLying = (mood: Mood): boolean => mood === "asleep" || mood === "stirring";
+
+const silhouetteFor = ({ id, name }: CreatureLooks): Silhouette =>
+  silhouetteOf(id === "" ? name : id);
+
+function extentOf({ top, bottom }: Silhouette, mood: Mood, stretch = 1): BodyExtent {
+  // A sleeper lies on the ground.
+  const foot = isLying(mood) ? footY + 5 : footY;
+  return { head: foot - (top + bottom) * stretch, foot };
 }
 
 /** Both colours of the aura as fog, and the shadow. */
