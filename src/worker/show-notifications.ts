@@ -8,9 +8,11 @@ import type { Language } from "../locales/languages.ts";
 import { alwaysEnglish } from "../nara/base/texts.ts";
 import { isMuted, listFriends } from "../nara/services/friends/contacts.ts";
 import { indexConversations } from "../nara/services/friends/conversations.ts";
+import type { NaraCard } from "../nara/services/friends/mail.ts";
 import { createUserData } from "../nara/user-data/user-data.ts";
 import { addressOf } from "../shared/addresses.ts";
 import type { PushPayload } from "../shared/push.ts";
+import { numberedName, shortName } from "../shared/short-name.ts";
 import { createIndexedDbValues, type Database } from "./key-values.ts";
 import { ownWorker } from "./worker-names.ts";
 
@@ -27,7 +29,7 @@ export function showNotifications(worker: ServiceWorkerGlobalScope): void {
     if ((await openPages()).some((page) => page.focused)) return;
     const { notice, from, toKey, language } = payload;
     const friends = await readFriends(database, toKey);
-    const name = friends.find(({ key }) => key === from.key)?.nickname || from.name;
+    const name = nameOf(from, friends);
     const lang = firstLanguageIn(textsIn, [language]);
     const { titles, bodies } = textsIn[lang];
     const icon = "install/icon-192.png";
@@ -91,6 +93,13 @@ async function readFriends(database: Database, publicKey: string) {
         ({ content }) => content.type === "letter",
       ).length,
     }));
+}
+
+/** Only a friend gets a nickname or a short name, because a stranger could choose either to pass for one. */
+function nameOf({ key, name }: PushPayload["from"], friends: readonly NaraCard[]): string {
+  const friend = friends.find((card) => card.key === key);
+  const namesakes = friends.filter((card) => shortName(card.name) === shortName(name));
+  return friend?.nickname || (friend && namesakes.length === 1 ? shortName : numberedName)(name);
 }
 
 const pathOf = ({ notice, from }: PushPayload): string =>

@@ -6,6 +6,7 @@ import {
   neighbourLink,
   neighbours,
   openView,
+  shortName,
   visit,
   visitAfterBirth,
 } from "./support/nara-page.ts";
@@ -161,7 +162,7 @@ test.describe("with one resident", () => {
     const leaver = await firstNeighbourName(page);
     await neighbourLink(page, leaver).focus();
     await guests.get(leaver)?.goto("about:blank");
-    await expect(people.last()).toContainText(leaver, { timeout: 90_000 });
+    await expect(people.last()).toContainText(shortName(leaver), { timeout: 90_000 });
     await expect(neighbourLink(page, leaver)).toBeFocused();
     for (const other of guests.values()) await other.close();
   });

@@ -1,6 +1,12 @@
 /** Every view has an address (docs/explanation/layout.md, Addresses). */
 import { expect, type Page, test } from "@playwright/test";
-import { naraNameOn, neighbours, visit, visitAfterBirth } from "./support/nara-page.ts";
+import {
+  firstNeighbourName,
+  naraNameOn,
+  neighbours,
+  visit,
+  visitAfterBirth,
+} from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 
 const server = serverForAllTests("--residents", "1");
@@ -17,16 +23,16 @@ test("Back closes a sheet, Forward opens it again, and Escape closes all sheets"
   await page.getByRole("link", { name: "Neighbours", exact: true }).click();
   await expect(page.getByRole("region", { name: "Residents" })).toBeVisible();
   const card = neighbours(page).getByRole("link");
-  const name = (await card.textContent()) ?? "";
+  const name = await firstNeighbourName(page);
   await card.click();
-  await expect(sheet(page)).toHaveAccessibleName(name);
+  await expect(sheet(page)).toHaveAccessibleName(new RegExp(`${name}$`));
   expect(pathOf(page)).toBe(`/nara/${name}`);
 
   await page.goBack();
   await expect(sheet(page)).toHaveCount(0);
   await expect(card).toBeFocused();
   await page.goForward();
-  await expect(sheet(page)).toHaveAccessibleName(name);
+  await expect(sheet(page)).toHaveAccessibleName(new RegExp(`${name}$`));
 
   await sheet(page).getByRole("link", { name: "Under the hood" }).click();
   await expect(sheet(page)).toHaveAccessibleName("Under the hood");
@@ -41,10 +47,10 @@ test("a shared link opens what it names, and the home page is below it", async (
   context,
 }) => {
   await visitAfterBirth(page, server.url);
-  const name = (await neighbours(page).getByRole("link").textContent()) ?? "";
+  const name = await firstNeighbourName(page);
   const shared = await context.newPage();
   await shared.goto(`${server.url}/nara/${name}`);
-  await expect(sheet(shared)).toHaveAccessibleName(name);
+  await expect(sheet(shared)).toHaveAccessibleName(new RegExp(`${name}$`));
   await expect(sheet(shared).getByText("You two", { exact: true })).toBeVisible();
   await shared.getByRole("button", { name: "Close" }).click();
   await expect(sheet(shared)).toHaveCount(0);

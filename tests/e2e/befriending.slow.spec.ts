@@ -2,7 +2,7 @@
 import { type Browser, expect, type Page, test } from "@playwright/test";
 import decodeQR from "qr/decode.js";
 import { complaintsOf } from "./support/axe.ts";
-import { navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { navigateTo, openView, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { pixelsOf } from "./support/qr-codes.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
@@ -107,6 +107,6 @@ test("a neighbour asks, is accepted, muted and removed", async ({ browser }) => 
   await expect(button(ben, "Ask to be friends")).toBeVisible();
 
   await openView(ana, `/nara/${benName}`);
-  await button(ana, `Tease ${benName}`).click();
-  await expect(ana.getByText(`${benName} does not take your mail.`)).toBeVisible();
+  await button(ana, `Tease ${shortName(benName)}`).click();
+  await expect(ana.getByText(`${shortName(benName)} does not take your mail.`)).toBeVisible();
 });

@@ -2,7 +2,13 @@
 import { type Browser, expect, type Page, test } from "@playwright/test";
 import { createNara } from "../../src/index.ts";
 import { complaintsOf } from "./support/axe.ts";
-import { naraNameOn, navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
+import {
+  naraNameOn,
+  navigateTo,
+  openView,
+  shortName,
+  visitAfterBirth,
+} from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { startWebsite, type Website } from "./support/website.ts";
 
@@ -122,9 +128,11 @@ test("a nara in another village has a page, a card and pats, and can be a friend
 
   await ana.goto(await invitationOf(ben));
   await ana.getByRole("button", { name: "Accept", exact: true }).click();
-  await expect(ana.getByText(`${benName} lives in another village, and is awake`)).toBeVisible();
+  await expect(
+    ana.getByText(`${shortName(benName)} lives in another village, and is awake`),
+  ).toBeVisible();
   await openView(ana, `/nara/${benName}`);
-  await ana.getByRole("button", { name: `Wave at ${benName}` }).click();
+  await ana.getByRole("button", { name: `Wave at ${shortName(benName)}` }).click();
   await expect(portrait).toContainText("Your friend. It lives in another village.");
 
   await ben.goto(server.url);

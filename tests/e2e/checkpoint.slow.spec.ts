@@ -1,7 +1,7 @@
 import { createPublicKey, verify } from "node:crypto";
 import { expect, type Locator, type Page, test } from "@playwright/test";
 import { complaintsOf } from "./support/axe.ts";
-import { neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { neighbourNamed, neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza, type PlazaListener } from "./support/plaza-listener.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
@@ -71,7 +71,7 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
 
   await page.keyboard.press("Escape");
   const [voter = ""] = names;
-  await neighbours(page).filter({ hasText: voter }).getByRole("link").first().click();
+  await neighbourNamed(page, voter).getByRole("link").first().click();
   await page.getByRole("dialog").getByRole("link", { name: "Under the hood" }).click();
   await expect(page.getByLabel("Inspect")).toHaveValue(voter);
   await expect(dialog(page)).toBeVisible();

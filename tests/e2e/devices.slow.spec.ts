@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, type Page, test } from "@playwright/test";
 import { complaintsOf } from "./support/axe.ts";
 import { continueAs, openSetting, ownName, shownCode, useHereButton } from "./support/devices.ts";
-import { openView, visit, visitAfterBirth } from "./support/nara-page.ts";
+import { expectOwnName, openView, shortName, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { type SilentProxy, startSilentProxy } from "./support/silent-proxy.ts";
 import { startWebsite } from "./support/website.ts";
@@ -154,7 +154,7 @@ test("signing out warns, and leaves nothing in any tab", async ({ page, context 
   expect(cookies).toEqual([]);
   expect(JSON.stringify(origins)).not.toMatch(/"key(Encoded)?"|nara-tab:/);
   await button(page, "Start with a new nara").click();
-  await expect(ownName(otherTab)).not.toContainText(name);
+  await expect(ownName(otherTab)).not.toHaveAttribute("data-me", name);
 });
 
 test("signing out shows a recovery link that the user may not have saved", async ({ page }) => {
@@ -219,7 +219,7 @@ test("a link asks before it replaces a nara that has user data", async ({ page, 
   await page.goto(await shownCode(stranger));
   await expect(page.getByText(`It replaces ${name}`)).toBeVisible();
   await button(page, "Cancel").click();
-  await expect(ownName(page)).toContainText(name);
+  await expectOwnName(page, name);
   await stranger.context().close();
 });
 
@@ -231,7 +231,7 @@ test("an embed on the same site neither sends nor uses the cookie", async ({ pag
   await page.goto(website.url.replace("localhost", "127.0.0.1"));
   const frame = page.frameLocator("nara-embed iframe");
   await expect(frame.getByRole("button", { name: "Keep this creature" })).toBeVisible();
-  await expect(frame.getByText(name)).toHaveCount(0);
+  await expect(frame.getByText(shortName(name))).toHaveCount(0);
   expect(proxy.takeRequests()).not.toMatch(/nara-recovery|\/recovery\//);
   website.stop();
 });

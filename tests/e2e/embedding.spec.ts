@@ -1,9 +1,11 @@
 /** A nara on another website (docs/how-to/embedding.md). */
+
 import { expect, type Page, test } from "@playwright/test";
 import type { EmbeddedNara } from "../../src/nara/view/view.ts";
 import { creatureColours } from "../../src/shared/creature/colours.ts";
 import { embedLine } from "../../src/ui/components/embed-line.ts";
 import { complaintsOf } from "./support/axe.ts";
+import { shortName } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { startWebsite, type Website } from "./support/website.ts";
 
@@ -48,7 +50,7 @@ test("one line shows a nara on another website, with a link to its page", {
   tag: "@core",
 }, async ({ page }) => {
   await page.goto(website.url);
-  await expect(frameOn(page).getByText(name)).toBeVisible();
+  await expect(frameOn(page).getByText(shortName(name))).toBeVisible();
   await expect(page.getByRole("img", { name })).toBeHidden();
   await expect(page.locator("nara-embed")).toHaveCSS("height", "240px");
   const opened = page.context().waitForEvent("page");
@@ -126,7 +128,7 @@ test("a sleeping nara keeps its colours, and stirs when a reader points at it or
   await expect(frame.locator("main")).toHaveCSS("color-scheme", "dark");
   expect(await creature.evaluate(() => document.getAnimations().length)).toBe(0);
 
-  const button = frame.getByRole("button", { name: `Pat ${name}` });
+  const button = frame.getByRole("button", { name: `Pat ${shortName(name)}` });
   await button.hover();
   await expect(creature).toHaveAttribute("data-mood", "stirring");
   await expect(frame.getByText("…is somebody there?")).toBeVisible();
@@ -175,7 +177,7 @@ test("it works on a page with a strict policy and Trusted Types", async ({ page 
     `default-src 'none'; script-src ${server.url}; frame-src ${server.url}; ` +
     "require-trusted-types-for 'script'; trusted-types 'none'";
   await page.goto(website.url);
-  await expect(frameOn(page).getByText(name)).toBeVisible();
+  await expect(frameOn(page).getByText(shortName(name))).toBeVisible();
 });
 
 test("the frame asks again after a proxy has answered with an error", async ({ page }) => {
@@ -183,7 +185,7 @@ test("the frame asks again after a proxy has answered with an error", async ({ p
   const refused = page.waitForEvent("request", (request) => request.url().endsWith("/news"));
   await page.goto(website.url);
   await refused;
-  await expect(frameOn(page).getByText(name)).toBeVisible({ timeout: 40_000 });
+  await expect(frameOn(page).getByText(shortName(name))).toBeVisible({ timeout: 40_000 });
 });
 
 test("the link and the picture stay if the frame is blocked", async ({ page }) => {
@@ -195,7 +197,7 @@ test("the link and the picture stay if the frame is blocked", async ({ page }) =
 
 test("neither the website nor the frame can reach the other one", async ({ page }) => {
   await page.goto(website.url);
-  await expect(frameOn(page).getByText(name)).toBeVisible();
+  await expect(frameOn(page).getByText(shortName(name))).toBeVisible();
   const frame = page.frames().find((other) => other !== page.mainFrame());
   const attempt = `(() => { try { return String(parent.document) } catch { return "refused" } })()`;
   expect(await frame?.evaluate(attempt)).toBe("refused");

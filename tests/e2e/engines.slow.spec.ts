@@ -1,9 +1,11 @@
 /** The core of nara in three browser engines. */
+
 import { expect, type LaunchOptions, test } from "@playwright/test";
 import { startChromium } from "./engines/chromium.ts";
 import type { Engine, Tab } from "./engines/engine.ts";
 import { startFirefox } from "./engines/firefox.ts";
 import { startWebKit } from "./engines/webkit.ts";
+import { shortName } from "./support/nara-page.ts";
 import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startServer } from "./support/server.ts";
 import { startWebsite } from "./support/website.ts";
@@ -35,7 +37,7 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
 
       await test.step("it teases the resident", async () => {
         await openPageOf(tab, resident);
-        await click(tab, "button", `Tease ${resident}`);
+        await click(tab, "button", `Tease ${shortName(resident)}`);
         await expect.poll(() => textOf(tab, "dialog [role=status]")).toMatch(/^“.+”/);
       });
 
@@ -96,7 +98,7 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
 
 async function nameOfNara(tab: Tab): Promise<string> {
   await expect.poll(() => textOf(tab, "[data-me]")).not.toBe("");
-  return textOf(tab, "[data-me]");
+  return String(await tab.evaluate(`document.querySelector("[data-me]").dataset.me`));
 }
 
 /** The text of the first element that matches the selector; "" if there is none. */
@@ -111,7 +113,7 @@ async function textOf(tab: Tab, selector: string): Promise<string> {
  */
 async function openPageOf(tab: Tab, name: string): Promise<void> {
   await click(tab, "nav a", "Neighbours");
-  await click(tab, "a", name);
+  await click(tab, "a", shortName(name));
 }
 
 /** Waits for an element that matches the selector and contains this text, and clicks it. */

@@ -1,7 +1,7 @@
 /** The first screen, and the creature on it. */
 import { expect, type Locator, test } from "@playwright/test";
 import { complaintsOf } from "./support/axe.ts";
-import { openView, visitAfterBirth } from "./support/nara-page.ts";
+import { openView, skipNameQuestion, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 
 const server = serverForAllTests("--residents", "3");
@@ -24,6 +24,7 @@ for (const viewport of [
       addEventListener("load", () => dispatchEvent(new Event("beforeinstallprompt")));
     });
     await visitAfterBirth(page, server.url);
+    await skipNameQuestion(page);
     await page.reload();
     const events = page.locator(".latest-events").getByRole("listitem");
     await expect(events).toHaveCount(3, { timeout: 60_000 });

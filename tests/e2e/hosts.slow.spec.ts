@@ -1,7 +1,7 @@
 /** Where the nara runs in browsers without SharedWorker (docs/explanation/hosts.md). */
 import { expect, type Page, test } from "@playwright/test";
 import { startBroker, type TestBroker } from "./support/broker.ts";
-import { timeline, visit, visitAfterBirth } from "./support/nara-page.ts";
+import { shortName, timeline, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let broker: TestBroker;
@@ -31,7 +31,7 @@ test("when the leading tab closes, another one continues the nara with its memor
   const name = await visitAfterBirth(first, server.url);
   const neighbour = await browser.newPage();
   const neighbourName = await visit(neighbour, server.url);
-  const memories = (tab: Page) => timeline(tab).filter({ hasText: neighbourName });
+  const memories = (tab: Page) => timeline(tab).filter({ hasText: shortName(neighbourName) });
   await expect(memories(first)).not.toHaveCount(0);
   await neighbour.close({ runBeforeUnload: true });
 

@@ -1,6 +1,6 @@
 /** The page and its frames in Spanish (docs/explanation/texts.md). */
 import { expect, test } from "@playwright/test";
-import { naraNameOn, visit } from "./support/nara-page.ts";
+import { naraNameOn, shortName, visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { startWebsite, type Website } from "./support/website.ts";
 
@@ -30,7 +30,7 @@ test.describe("in a Spanish browser", () => {
     await expect(page.locator("html")).toHaveAttribute("lang", "es");
     await expect(page.getByText("Este es tu nara. Tócalo.")).toBeVisible();
     await page.goto(`${server.url}/under-the-hood/events`);
-    await expect(page.getByText(`${name} anuncia su llegada`).first()).toBeVisible();
+    await expect(page.getByText(`${shortName(name)} anuncia su llegada`).first()).toBeVisible();
     await visit(page, server.url);
     await page.getByRole("link", { name: "Yo", exact: true }).click();
     await expect(page).toHaveTitle("Yo · nara");
@@ -42,9 +42,9 @@ test.describe("in a Spanish browser", () => {
 
     expect(await visit(page, server.url)).toBe(name);
     await expect(page.locator("html")).toHaveAttribute("lang", "en");
-    await expect(page.getByRole("button", { name: `Pat ${name}` })).toBeVisible();
+    await expect(page.getByRole("button", { name: `Pat ${shortName(name)}` })).toBeVisible();
     await page.goto(`${server.url}/under-the-hood/events`);
-    await expect(page.getByText(`${name} says hey there`).first()).toBeVisible();
+    await expect(page.getByText(`${shortName(name)} says hey there`).first()).toBeVisible();
   });
 
   test("a frame is Spanish, unless the website is English", async ({ page }) => {

@@ -2,7 +2,7 @@
 import { chromium, expect, test } from "@playwright/test";
 import { addressIsAnnounced } from "./support/announced-address.ts";
 import { startBroker, type TestBroker } from "./support/broker.ts";
-import { neighbours, visit, visitAfterBirth } from "./support/nara-page.ts";
+import { neighbourNamed, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let broker: TestBroker;
@@ -43,7 +43,7 @@ test("a neighbour whose browser was killed is offline, because its relay publish
   // Before its tunnel is open, a nara cannot leave a chau with the relay.
   await addressIsAnnounced(broker.published, name);
   await page.getByRole("link", { name: "Neighbours", exact: true }).click();
-  const neighbour = neighbours(page).filter({ hasText: name });
+  const neighbour = neighbourNamed(page, name);
   await expect(neighbour).toHaveCount(1);
   await otherBrowser.kill();
   const chaus = () =>

@@ -2,7 +2,7 @@
 import { type Browser, expect, type Page, test } from "@playwright/test";
 import { complaintsOf } from "./support/axe.ts";
 import { ask, exposeWorkerPort } from "./support/commands.ts";
-import { navigateTo, visit, visitAfterBirth } from "./support/nara-page.ts";
+import { navigateTo, shortName, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer;
@@ -66,7 +66,7 @@ test("a letter waits for a friend who is away, and comes first when she returns"
   const benName = await visitAfterBirth(ben, server.url);
   await ask(ben, "acceptInvitation", [code]);
   await ask(ben, "greetFriend", [from.key, "tease"]);
-  await expect(ben.getByRole("link", { name: `${anaName}, on the hill` })).toBeVisible();
+  await expect(ben.getByRole("link", { name: `${shortName(anaName)}, on the hill` })).toBeVisible();
   await navigateTo(ben, "Post");
   await ben.getByRole("link", { name: "Write the first letter" }).click();
   const paper = ben.getByLabel("Your letter");
@@ -87,12 +87,12 @@ test("a letter waits for a friend who is away, and comes first when she returns"
   await expect(back.locator("html")).toHaveAttribute("data-badge", "1");
   await expect(
     back.getByRole("list", { name: "Latest events" }).getByRole("listitem"),
-  ).toContainText([`${benName} teases you`, `${benName} has accepted`]);
+  ).toContainText([`${shortName(benName)} teases you`, `${shortName(benName)} has accepted`]);
   expect(await complaintsOf(back)).toEqual([]);
   await expect(bensLetters).toHaveText([/Delivered/]);
   await ben.keyboard.press("Escape");
 
-  await back.getByRole("link", { name: `A letter from ${benName}` }).click();
+  await back.getByRole("link", { name: `A letter from ${shortName(benName)}` }).click();
   await expect(back.getByRole("dialog")).toContainText("the worm wants a rematch.");
   await expect(back.locator("html")).toHaveAttribute("data-badge", "0");
   await back.getByLabel("Your letter").fill("Any time.");
@@ -105,15 +105,15 @@ test("the postcard of a muted nara is hidden in Post and in the diary", async ({
   const [ana, ben] = [await newPhone(browser), await newPhone(browser)];
   const anaName = await visitAfterBirth(ana, server.url);
   const benName = await visitAfterBirth(ben, server.url);
-  await expect(ben.getByRole("link", { name: `${anaName}, on the hill` })).toBeVisible();
-  await expect(ana.getByRole("link", { name: `${benName}, on the hill` })).toBeVisible();
+  await expect(ben.getByRole("link", { name: `${shortName(anaName)}, on the hill` })).toBeVisible();
+  await expect(ana.getByRole("link", { name: `${shortName(benName)}, on the hill` })).toBeVisible();
   const { from } = await ask(ben, "invite", []);
   await ask(ben, "send-postcard", { message: "buy my pebbles" });
   const diary = ana.getByRole("region", { name: "Diary" });
   await expect(diary).toContainText("buy my pebbles");
   await ask(ana, "mute", [from.key, benName, true]);
-  await expect(diary).not.toContainText(benName);
-  await expect(ana.getByRole("link", { name: `${benName}, on the hill` })).toBeHidden();
+  await expect(diary).not.toContainText(shortName(benName));
+  await expect(ana.getByRole("link", { name: `${shortName(benName)}, on the hill` })).toBeHidden();
   await navigateTo(ana, "Post");
   await expect(ana.getByRole("main")).not.toContainText("buy my pebbles");
   await ask(ana, "mute", [from.key, benName, false]);

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page, test } from "@playwright/test";
 import { complaintsOf } from "./support/axe.ts";
-import { neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { neighbourNamed, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer;
@@ -24,7 +24,7 @@ test("manners change without a restart, and stay after a reload", async ({ page,
   if (other === undefined) throw new Error("no second profile");
   await visitAfterBirth(other, server.url);
   await openView(other, "/neighbours");
-  const seen = neighbours(other).filter({ hasText: name });
+  const seen = neighbourNamed(other, name);
   await expect(seen).toBeVisible();
 
   const panel = await openSheet(page, "/settings");

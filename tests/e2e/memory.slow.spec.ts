@@ -7,8 +7,11 @@ import {
   firstNeighbourName,
   importMemories,
   missedEventsAreFetched,
+  neighbourNamed,
   neighbours,
   openView,
+  shortName,
+  shownNameOn,
   visitAfterBirth,
 } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
@@ -77,7 +80,7 @@ test("all 20 000 events can be scrolled through without long pauses", async ({ p
   expect(frames.length).toBeGreaterThan(300);
   expect(longTasks.filter((ms) => ms > 200)).toEqual([]);
   const oldest = life.events[0]!;
-  await expect(rows(page).last()).toContainText(`${oldest.emitter} says hey there`);
+  await expect(rows(page).last()).toContainText(`${shortName(oldest.emitter)} says hey there`);
   // A new event changes both numbers, so they are read together.
   const { position, size } = await rows(page)
     .last()
@@ -120,11 +123,11 @@ test("the list is filtered by kind and by name", async ({ page }) => {
     memories(page).getByText(new RegExp(`^${fits(name)} of 3\\s0\\d\\d events`)),
   ).toBeVisible();
   for (const text of await rows(page).allInnerTexts()) {
-    expect(text).toContain(name);
+    expect(text).toContain(shortName(name));
   }
   await box.fill(other);
   await expect(memories(page).getByText(new RegExp(`^${fits(other)} of`))).toBeVisible();
-  await expect(rows(page).first()).toContainText(other);
+  await expect(rows(page).first()).toContainText(shortName(other));
   await box.fill("nobody-at-all");
   await expect(memories(page).getByText("No events found.")).toBeVisible();
   await box.fill("");
@@ -154,7 +157,8 @@ test("a belief names its source, and reports of strangers do not change it", asy
   const { neighbour } = await openWithMemories(page, youth);
   // Before the page has fetched missed events, it only knows from a howdy that the neighbour is online.
   await missedEventsAreFetched(page);
-  await neighbours(page).filter({ hasText: neighbour }).getByRole("link").press("Enter");
+  const shownNeighbour = await shownNameOn(page, neighbour);
+  await neighbourNamed(page, neighbour).getByRole("link").press("Enter");
   await page.getByRole("dialog").getByRole("link", { name: "Under the hood" }).click();
   const profile = memories(page);
   await expect(profile.getByLabel("Look back to")).toBeVisible();
@@ -166,7 +170,7 @@ test("a belief names its source, and reports of strangers do not change it", asy
 
   await profile.getByRole("button", { name: "Events" }).click();
   await expect(memories(page).getByRole("combobox", { name: "Search" })).toHaveValue(neighbour);
-  await expect(rows(page).first()).toContainText(neighbour);
+  await expect(rows(page).first()).toContainText(shownNeighbour);
 });
 
 test("a smaller memory forgets events immediately, and counts them by kind and reason", async ({

@@ -3,7 +3,7 @@ import { type Browser, expect, type Page, test } from "@playwright/test";
 import { addressIsAnnounced } from "./support/announced-address.ts";
 import {
   missedEventsAreFetched,
-  neighbours,
+  neighbourNamed,
   openView,
   timeline,
   visitAfterBirth,
@@ -47,11 +47,11 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
   const [me, you] = ["guest-1", "guest-2"];
   const [here, there] = [await moveIn(browser, me), await moveIn(browser, you)];
   for (const name of [me, you]) await addressIsAnnounced(plaza.messages, name);
-  await expect(neighbours(here).filter({ hasText: you })).toHaveCount(1);
-  await expect(neighbours(there).filter({ hasText: me })).toHaveCount(1);
+  await expect(neighbourNamed(here, you)).toHaveCount(1);
+  await expect(neighbourNamed(there, me)).toHaveCount(1);
 
   await test.step("a tease arrives", async () => {
-    await neighbours(here).filter({ hasText: you }).getByRole("link").press("Enter");
+    await neighbourNamed(here, you).getByRole("link").press("Enter");
     const profile = here.getByRole("dialog");
     await profile.getByRole("button", { name: `Tease ${you}` }).click();
     await expect(profile.getByRole("status").filter({ hasText: "you whisper" })).toHaveCount(1);

@@ -1,6 +1,11 @@
 /** The device keeps the note, and the page warns before a draft is lost (docs/explanation/stash.md). */
 import { type Browser, expect, type Page, test } from "@playwright/test";
-import { expectQuestionBeforeClosing, openView, visitAfterBirth } from "./support/nara-page.ts";
+import {
+  expectQuestionBeforeClosing,
+  openView,
+  shortName,
+  visitAfterBirth,
+} from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer;
@@ -57,7 +62,7 @@ test("a note that no friend keeps moves with its nara", async ({ page, browser }
   await save(page);
   await openMove(page);
   const phone = await moveToPhone(page, browser);
-  await expect(phone.getByRole("heading", { name, level: 1 })).toBeVisible();
+  await expect(phone.getByRole("heading", { name: shortName(name), level: 1 })).toBeVisible();
   await openView(phone, "/notebook");
   await expect(phone.getByLabel("Your note")).toHaveValue("milk");
   await phone.close();

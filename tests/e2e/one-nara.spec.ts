@@ -1,6 +1,6 @@
 import { expect, test } from "@playwright/test";
 import { startBroker, type TestBroker } from "./support/broker.ts";
-import { naraNameOn, neighbours, visit } from "./support/nara-page.ts";
+import { naraNameOn, neighbourNamed, visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let broker: TestBroker;
@@ -54,8 +54,8 @@ test("another browser profile is another nara, and the two see each other", asyn
   const [here, there] = [await mine.newPage(), await yours.newPage()];
   const [me, you] = [await visit(here, server.url), await visit(there, server.url)];
   expect(you).not.toBe(me);
-  await expect(neighbours(here).filter({ hasText: you })).toHaveCount(1);
-  await expect(neighbours(there).filter({ hasText: me })).toHaveCount(1);
+  await expect(neighbourNamed(here, you)).toHaveCount(1);
+  await expect(neighbourNamed(there, me)).toHaveCount(1);
   await mine.close();
   await yours.close();
 });

@@ -2,7 +2,7 @@
 import { expect, test } from "@playwright/test";
 import { embedLine } from "../../src/ui/components/embed-line.ts";
 import { statusAt } from "../server/support/web-client.ts";
-import { navigateTo, visitAfterBirth } from "./support/nara-page.ts";
+import { navigateTo, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 import { startWebsite, type Website } from "./support/website.ts";
 
@@ -28,7 +28,7 @@ test("readers pat a sleeping nara, and its owner sees the count after returning"
   await page.close({ runBeforeUnload: true });
   await expect(frame.getByText("asleep", { exact: true })).toBeVisible();
 
-  const button = frame.getByRole("button", { name: `Pat ${name}` });
+  const button = frame.getByRole("button", { name: `Pat ${shortName(name)}` });
   const creature = frame.locator(".creature");
   for (const pat of [() => button.tap(), () => button.press("Enter")]) {
     await reader.reload();

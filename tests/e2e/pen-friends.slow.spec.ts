@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Browser, expect, type Page, test } from "@playwright/test";
-import { openView, visitAfterBirth } from "./support/nara-page.ts";
+import { expectOwnName, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 const phone = { viewport: { width: 375, height: 600 }, reducedMotion: "reduce" } as const;
@@ -122,7 +122,7 @@ test("they become friends, write across a restart, play, and take their letters 
     const code = await page.locator(".link-code code").textContent();
     await moved.goto(`${server.url}/sign-in#${code?.replaceAll(" ", "")}`);
     await button(moved, `Continue as ${ana}`).click();
-    await expect(moved.locator("[data-me]").first()).toHaveText(ana);
+    await expectOwnName(moved, ana);
   });
   await openView(moved, `/letters/${ben}`);
   for (const text of [question, answer]) await expect(moved.getByText(text)).toHaveCount(1);
@@ -141,7 +141,7 @@ test("they become friends, write across a restart, play, and take their letters 
     await page.getByLabel("Backup file").setInputFiles(backup);
     await button(page, `Restore ${ana}`).click();
     await expect(page.getByRole("dialog")).toHaveCount(0);
-    await expect(page.locator("[data-me]").first()).toHaveText(ana);
+    await expectOwnName(page, ana);
     await openView(page, `/letters/${ben}`);
     await expect(page.getByText(question)).toBeVisible();
     await write(page, "You won.");

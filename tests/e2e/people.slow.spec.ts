@@ -38,7 +38,7 @@ test("people come before residents, by their nicknames", async ({ browser }) => 
   const ben = await moveIn(browser, "zebra-2", "Ben");
   await navigateTo(ben, "Neighbours");
   const person = ben.getByRole("region", { name: "People" }).getByRole("link");
-  await expect(person).toHaveText("Mochi zebra-1", { timeout: 60_000 });
+  await expect(person).toHaveText("Mochi", { timeout: 60_000 });
   await expect(ben.getByRole("heading", { level: 2 })).toHaveText(["People", "Residents"]);
   const residents = ben.getByRole("region", { name: "Residents" });
   await expect(residents).toContainText("Residents are programs");

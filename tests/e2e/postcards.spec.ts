@@ -1,7 +1,7 @@
 import { type Browser, expect, type Locator, type Page, test } from "@playwright/test";
 import { addressIsAnnounced } from "./support/announced-address.ts";
 import { complaintsOf } from "./support/axe.ts";
-import { neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { neighbours, openView, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza, type PlazaListener } from "./support/plaza-listener.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
@@ -80,19 +80,21 @@ test("a postcard travels through residents and another page, and returns with al
   const toAnswer = postcards(bob.page).getByRole("listitem").first();
   await expect(toAnswer).toContainText("greetings from the hill");
   await toAnswer.getByRole("button", { name: "🌸" }).click();
-  await expect(wall.getByText("Answers after this postcard:")).toContainText(`${bob.name} 🌸`);
+  await expect(wall.getByText("Answers after this postcard:")).toContainText(
+    `${shortName(bob.name)} 🌸`,
+  );
 
   await openView(bob.page, "/album");
-  await expect(bob.page.getByRole("dialog")).toContainText(`Stamp for ${alice.name}`);
+  await expect(bob.page.getByRole("dialog")).toContainText(`Stamp for ${shortName(alice.name)}`);
   await openView(alice.page, "/album");
-  await expect(alice.page.getByRole("dialog")).toContainText(`Stamp from ${bob.name}`);
+  await expect(alice.page.getByRole("dialog")).toContainText(`Stamp from ${shortName(bob.name)}`);
 
   const later = await alice.page.context().newPage();
   await alice.page.close({ runBeforeUnload: true });
   await later.goto(`${server.url}/album`);
   const album = later.getByRole("dialog", { name: "Album" });
   await expect(album.getByRole("img", { name: /^greetings from the hill/ })).toBeVisible();
-  await expect(album).toContainText(`Stamp from ${bob.name}`);
+  await expect(album).toContainText(`Stamp from ${shortName(bob.name)}`);
   expect(await complaintsOf(later)).toEqual([]);
   const download = later.waitForEvent("download");
   await album.getByRole("button", { name: "Share as a picture: Postcard" }).click();

@@ -4,7 +4,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, type Page, test } from "@playwright/test";
 import { addressIsAnnounced } from "./support/announced-address.ts";
-import { navigateTo, neighbourLink, openView, visitAfterBirth } from "./support/nara-page.ts";
+import {
+  navigateTo,
+  neighbourLink,
+  openView,
+  shortName,
+  visitAfterBirth,
+} from "./support/nara-page.ts";
 import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { findSoul, storeSoul } from "./support/souls.ts";
@@ -78,7 +84,7 @@ for (const signal of ["SIGTERM", "SIGKILL"] as const) {
     const friend = await browser.newPage();
     const friendName = await visitAfterBirth(friend, server.url);
     await navigateTo(page, "Neighbours");
-    await expect(page.getByRole("region", { name: "People" })).toContainText(friendName);
+    await expect(page.getByRole("region", { name: "People" })).toContainText(shortName(friendName));
     await close(friend);
     await openView(page, "/notebook");
     await page.getByLabel("Your note").fill("milk");

@@ -1,7 +1,7 @@
 /** The everyday settings. */
 import { readFile } from "node:fs/promises";
 import { expect, test } from "@playwright/test";
-import { naraNameOn, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { naraNameOn, openView, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 
 const server = serverForAllTests("--residents", "0");
@@ -37,7 +37,7 @@ test("a backup brings a nara back after its person has started over", async ({ p
   await page.getByLabel("New name").fill("quiet-fern");
   await page.getByRole("button", { name: "Preview" }).click();
   await page.getByRole("button", { name: "Start over as quiet-fern" }).click();
-  await page.getByRole("link", { name: `Bring back ${name}` }).click();
+  await page.getByRole("link", { name: `Bring back ${shortName(name)}` }).click();
   await expect(page.getByRole("button", { name: `Bring back ${name}` })).toBeVisible();
 
   await expect(page.getByText("Restore a backup")).toHaveCount(0);

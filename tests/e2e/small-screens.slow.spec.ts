@@ -3,7 +3,14 @@
 import { expect, test } from "@playwright/test";
 import { complaintsOf } from "./support/axe.ts";
 import { createMemoryDump } from "./support/memory-dump.ts";
-import { importMemories, navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
+import {
+  importMemories,
+  navigateTo,
+  openView,
+  shortName,
+  skipNameQuestion,
+  visitAfterBirth,
+} from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 import { doubleTextSize } from "./support/text-size.ts";
 
@@ -76,7 +83,7 @@ test("with text of twice the size, a phone shows the joke of a tease in the diar
   const name = await visitAfterBirth(page, server.url);
   // A resident teases every newcomer, and the joke contains its name.
   const joke = page.locator(".latest-events li", { hasText: "teases you" });
-  await expect(joke).toContainText(name, { timeout: 60_000 });
+  await expect(joke).toContainText(shortName(name), { timeout: 60_000 });
   expect(await complaintsOf(page)).toEqual([]);
 });
 
@@ -91,6 +98,7 @@ test("the first visit says what a nara is, and the next one offers to install th
   await visitAfterBirth(page, server.url);
   const introduction = page.getByText("This is your nara.");
   await expect(introduction).toBeVisible();
+  await skipNameQuestion(page);
   await page.clock.runFor(10_000);
   await page.reload();
   await expect(page.getByRole("button", { name: "Install" })).toBeVisible();

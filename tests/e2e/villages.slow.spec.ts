@@ -10,7 +10,7 @@ import {
 import { villageLine } from "../../src/ui/components/embed-line.ts";
 import { handIcons } from "../../src/worker/protocol.ts";
 import { joinPlaza } from "../server/support/plaza-client.ts";
-import { visit as openOwnPage } from "./support/nara-page.ts";
+import { expectOwnName, visit as openOwnPage, shortName } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { startWebsite, type Website } from "./support/website.ts";
 
@@ -46,17 +46,15 @@ const visit = async (address = website.url): Promise<Page> => {
   await page.goto(address);
   return page;
 };
-const ownName = async (page: Page): Promise<string> => {
-  const text = await frameOn(page)
-    .getByText(/, your nara$/)
-    .textContent();
-  return text?.replace(", your nara", "") ?? "";
-};
+const ownName = async (page: Page): Promise<string> =>
+  (await frameOn(page).locator("li.me").getAttribute("data-nara")) ?? "";
 
-/** The reader of `chooser` clicks on the nara of `chosen`. @returns its name */
+/** The reader of `chooser` clicks on the nara of `chosen`. @returns its full name */
 async function choose(chosen: Page, chooser: Page): Promise<string> {
   const name = await ownName(chosen);
-  await frameOn(chooser).getByRole("button", { name }).click();
+  await frameOn(chooser)
+    .getByRole("button", { name: shortName(name) })
+    .click();
   return name;
 }
 
@@ -75,7 +73,7 @@ test("readers of a website are neighbours, and those of another website are not"
   const size = await one.locator("nara-embed").boundingBox();
   // The scene lasts a few seconds, so the test looks for all its parts at the same time.
   await Promise.all([
-    expect(frameOn(other).getByRole("status")).toContainText(`you call to ${name}`),
+    expect(frameOn(other).getByRole("status")).toContainText(`you call to ${shortName(name)}`),
     expect(frameOn(one).getByRole("status")).toContainText("teases you"),
     expect(frameOn(one).locator(".thing[data-kind=pebble]")).toBeAttached(),
     frameOn(other).getByRole("button", { name: "Tease" }).click(),
@@ -84,16 +82,18 @@ test("readers of a website are neighbours, and those of another website are not"
   const stage = await frameOn(one).locator(".things").boundingBox();
   const buttons = await frameOn(one).locator("footer").boundingBox();
   expect((stage?.y ?? 0) + (stage?.height ?? Number.NaN)).toBeLessThan(buttons?.y ?? 0);
-  await expect(frameOn(other).getByRole("button", { name: stranger })).toBeHidden();
+  await expect(frameOn(other).getByRole("button", { name: shortName(stranger) })).toBeHidden();
 });
 
 test("one button greets another reader, who stands before the residents", async () => {
   const [one, other] = [await visit(), await visit()];
   const name = await ownName(one);
-  await expect(frameOn(other).getByRole("listitem").nth(1)).toContainText(name);
+  await expect(frameOn(other).getByRole("listitem").nth(1)).toContainText(shortName(name));
   await frameOn(other).getByRole("button", { name: "Say hello" }).click();
   await expect(frameOn(one).getByRole("status")).toContainText("waves at you");
-  await expect(frameOn(other).getByRole("button", { name, pressed: true })).toBeFocused();
+  await expect(
+    frameOn(other).getByRole("button", { name: shortName(name), pressed: true }),
+  ).toBeFocused();
   await expect(frameOn(other).getByRole("button", { name: "Keep this creature" })).toBeVisible();
 });
 
@@ -135,7 +135,7 @@ test("readers play with each other", async () => {
   const name = await choose(one, other);
   await playHand(frameOn(other), "rock");
   await frameOn(other).getByRole("button", { name: "Back" }).click();
-  await expect(frameOn(other).getByRole("button", { name })).toBeFocused();
+  await expect(frameOn(other).getByRole("button", { name: shortName(name) })).toBeFocused();
 });
 
 test("a choice ends with Escape, or when the chosen reader leaves, and the focus stays in the frame", async () => {
@@ -143,7 +143,7 @@ test("a choice ends with Escape, or when the chosen reader leaves, and the focus
   const frame = frameOn(other);
   const name = await choose(one, other);
   await frame.getByRole("button", { name: "Wave" }).press("Escape");
-  await expect(frame.getByRole("button", { name, pressed: false })).toBeFocused();
+  await expect(frame.getByRole("button", { name: shortName(name), pressed: false })).toBeFocused();
   await choose(one, other);
   await frame.getByRole("button", { name: "Wave" }).focus();
   await one.goto("about:blank");
@@ -282,8 +282,10 @@ test("a reader can hide the others, also for later visits", async () => {
 test("the creature of the reader reacts to a tap", async () => {
   const page = await visit();
   const name = await ownName(page);
-  await frameOn(page).getByRole("button", { name }).click();
-  await expect(frameOn(page).getByRole("status")).toContainText(`${name} `);
+  await frameOn(page)
+    .getByRole("button", { name: shortName(name) })
+    .click();
+  await expect(frameOn(page).getByRole("status")).toContainText(`${shortName(name)} `);
 });
 
 /** Opens the page on which the reader can accept the guest. */
@@ -315,9 +317,11 @@ test("a reader who keeps the creature learns that the website can recognise it, 
   // The reader may accept it long after leaving the website.
   await page.goto("about:blank");
   await home.getByRole("button", { name: `Keep ${name}` }).click();
-  await expect(home.locator("[data-me]").first()).toHaveText(name);
+  await expectOwnName(home, name);
   await page.goto(website.url);
-  await expect(frameOn(page).getByText(`${name} lives on your own page now`)).toBeVisible();
+  await expect(
+    frameOn(page).getByText(`${shortName(name)} lives on your own page now`),
+  ).toBeVisible();
   expect(await ownName(page)).not.toBe(name);
 });
 
@@ -335,7 +339,7 @@ test("a kept guest is also replaced on a page that only counts the readers", asy
   expect(await waitsForMove()).toBe(true);
   await page.goto("about:blank");
   await accept.click();
-  await expect(home.locator("[data-me]").first()).toHaveText(name);
+  await expectOwnName(home, name);
 
   website.html = `<nara-embed count></nara-embed>${script}`;
   await page.goto(website.url);
@@ -357,11 +361,11 @@ test("a reader brings the nara of this browser, which stays on its own page and 
   await frameOn(page).getByRole("link", { name: "Bring my own nara" }).click();
   const question = await opened;
   await expect(question.getByText("they can recognise it elsewhere")).toBeVisible();
-  await expect(frameOn(page).getByRole("button", { name })).toHaveCount(0);
+  await expect(frameOn(page).getByRole("button", { name: shortName(name) })).toHaveCount(0);
   await question.getByRole("button", { name: "Go there" }).click();
-  await expect(frameOn(page).getByRole("button", { name })).toBeVisible();
+  await expect(frameOn(page).getByRole("button", { name: shortName(name) })).toBeVisible();
   await own.getByRole("button", { name: "Go home" }).click();
-  await expect(frameOn(page).getByRole("button", { name })).toHaveCount(0);
+  await expect(frameOn(page).getByRole("button", { name: shortName(name) })).toHaveCount(0);
   expect(await openOwnPage(question, server.url)).toBe(name);
 });
 
@@ -428,9 +432,11 @@ test("a kept guest is also replaced if the browser forbids the frame to store an
   const name = await ownName(page);
   const home = await keepCreature(page);
   await home.getByRole("button", { name: `Keep ${name}` }).click();
-  await expect(home.locator("[data-me]").first()).toHaveText(name);
+  await expectOwnName(home, name);
   await page.bringToFront();
-  await expect(frameOn(page).getByText(`${name} lives on your own page now`)).toBeVisible({
+  await expect(
+    frameOn(page).getByText(`${shortName(name)} lives on your own page now`),
+  ).toBeVisible({
     timeout: 40_000,
   });
   expect(await ownName(page)).not.toBe(name);

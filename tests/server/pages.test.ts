@@ -1,9 +1,11 @@
 /** What the page's port answers: files, link previews, frames, cards, news and the rendezvous. */
+
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
+import { shortName } from "../../src/shared/short-name.ts";
 import { nowNs, residentsOf, serverForFile, signerNamed } from "./support/fixtures.ts";
 import { joinPlaza } from "./support/plaza-client.ts";
 import { buildFolder } from "./support/server.ts";
@@ -190,7 +192,7 @@ test("a known nara has a card, and an unknown one a general picture", async () =
   const svg = await ask(server, `/card/${resident}.svg`);
   expect(svg.headers["content-type"]).toBe("image/svg+xml");
   expect(svg.headers["content-security-policy"]).toContain("default-src 'none'");
-  expect(svg.text).toContain(`<title>${resident}`);
+  expect(svg.text).toContain(`<title>${shortName(resident)}`);
 });
 
 test("a frame without an origin can pat a nara, but only one that the residents know", async () => {

@@ -30,15 +30,21 @@ export const aura = {
     `Both shift a little with age, as if a lamp shone on them: warm like a street light, or cool like the moon. The tint grows for 30 days without a break, and begins anew after each sleep. Yours has been awake for ${age}.`,
 };
 
-/** The animation of a nara's birth. */
+/** The animation of a nara's birth, and the question that follows it. */
 export const birth = {
   steps: {
     stirring: "somewhere, a nara is being born…",
     condensing: "light gathers around a brand-new soul",
-    named: "it opens up, and it has a name",
+    named: "it opens its eyes, and it has a name",
     "in-character": "it already knows what it likes",
   },
   skip: "Skip the animation",
+  nameQuestion: {
+    question: "What should the neighbours call you?",
+    placeholder: "Your name",
+    done: "Done",
+    skip: "Skip",
+  },
 };
 
 const neighbours = (count: number): string => `${common.countInWords(count)} neighbours`;

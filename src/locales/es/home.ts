@@ -31,11 +31,17 @@ export const aura: typeof english.aura = {
 export const birth: typeof english.birth = {
   steps: {
     stirring: "en algún lugar está naciendo un nara…",
-    condensing: "la luz se junta en torno a un alma nuevecita",
-    named: "se abre, y tiene nombre",
+    condensing: "la luz envuelve un alma recién estrenada",
+    named: "abre los ojos y ya tiene nombre",
     "in-character": "ya sabe lo que le gusta",
   },
   skip: "Saltar la animación",
+  nameQuestion: {
+    question: "¿Cómo quieres que te llamen los vecinos?",
+    placeholder: "Tu nombre",
+    done: "Listo",
+    skip: "Omitir",
+  },
 };
 
 const neighbours = (count: number): string => `${common.countInWords(count)} vecinos`;

@@ -8,6 +8,7 @@
  *
  * If too many pictures must be drawn, the answer is the last picture, or 429 if there is none.
  */
+
 import { Hono } from "hono";
 import { LRUCache } from "lru-cache";
 import pLimit from "p-limit";
@@ -17,6 +18,7 @@ import { buzzLevel } from "../../locales/formats.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
+import { shortName } from "../../shared/short-name.ts";
 import { limits } from "../base/limits.ts";
 import type { Source } from "../entry/source.ts";
 import { type Card, type DrawCard, loadCardDrawing } from "./draw-card.ts";
@@ -103,7 +105,7 @@ const tooManyPictures = (): Response =>
 const cardOf = (nara: EmbeddedNara): Card => ({
   looks: nara,
   isAsleep: !nara.isOnline,
-  title: nara.name,
+  title: shortName(nara.name),
   caption: nara.isOnline ? commonTexts.buzz[buzzLevel(nara.buzz)] : frameTexts.asleep,
 });
 

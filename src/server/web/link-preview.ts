@@ -1,8 +1,10 @@
 /** What messengers, search engines and editors show instead of a link: title, description and picture. */
+
 import { titles as titlesTexts } from "../../locales/en/common.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { addressOf, type View, viewAt } from "../../shared/addresses.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
+import { shortName } from "../../shared/short-name.ts";
 import { cardPixels } from "./draw-card.ts";
 
 interface PreviewPicture {
@@ -36,7 +38,7 @@ export const viewInPreview = ({ name, subject }: View): View => ({
  */
 export function withLinkPreview(page: string, view: View, origin: string): string {
   const { name, subject } = viewInPreview(view);
-  const title = titlesTexts.views[name](subject || "nara");
+  const title = titlesTexts.views[name](shortName(subject) || "nara");
   const path = addressOf(name, subject);
   const address = origin + path;
   const isNara = name === "nara" && subject !== "";

@@ -6,6 +6,7 @@
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { viewAt } from "../../shared/addresses.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
+import { shortName } from "../../shared/short-name.ts";
 import { cardPixels } from "./draw-card.ts";
 
 const frame = { width: 320, height: 240 };
@@ -27,14 +28,14 @@ export function answerOembed(query: URLSearchParams, origin: string): Response {
     {
       version: "1.0",
       type: "rich",
-      title: name,
+      title: shortName(name),
       provider_name: "nara",
       provider_url: origin,
       width,
       height,
       // WordPress removes other attributes than these, and hides a frame that has a quote beside it.
       html:
-        `<iframe src="${escapeHtml(`${origin}/embed/${path}`)}" title="${escapeHtml(name)}" ` +
+        `<iframe src="${escapeHtml(`${origin}/embed/${path}`)}" title="${escapeHtml(shortName(name))}" ` +
         `width="${width}" height="${height}" frameborder="0" ` +
         `sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox"></iframe>`,
       thumbnail_url: `${origin}/card/${path}.png`,

@@ -2,6 +2,7 @@
 
 import { createEffect, Match, Show, Switch } from "solid-js";
 import type { Catalogue } from "../../locales/catalogue.ts";
+import { shortName } from "../../shared/short-name.ts";
 import { applyAura, tintBrowserFrame } from "../base/apply-aura.ts";
 import { writeLastLooks } from "../base/last-looks.ts";
 import type { createNaraClient, NaraConnection } from "../base/nara-client.ts";
@@ -46,7 +47,9 @@ const Screen = () => {
     );
     if (isRunning) writeLastLooks(values, { name, aura: { primary, secondary } });
   });
-  const waking = <Waking name={lastLooks?.name} trouble={client.trouble()} />;
+  const waking = (
+    <Waking name={lastLooks && shortName(lastLooks.name)} trouble={client.trouble()} />
+  );
   const Current = () => (
     <Switch
       fallback={

@@ -1,5 +1,7 @@
 /** The screens that are shown instead of the page while no nara runs in it. */
+
 import { type JSX, onCleanup, Show } from "solid-js";
+import { shortName } from "../../shared/short-name.ts";
 import type { HostState } from "../../worker/protocol.ts";
 import { isIosApp } from "../base/installer.ts";
 import { homeHref } from "../base/navigation.tsx";
@@ -41,7 +43,7 @@ export const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff
     <main class="waking">
       <h1>{texts.title}</h1>
       <div class="leaf">
-        <p>{texts.explanation(props.name)}</p>
+        <p>{texts.explanation(shortName(props.name))}</p>
         <Show when={props.isSyncOff}>
           <p class="notice">{texts.syncOff}</p>
         </Show>
@@ -68,7 +70,7 @@ export const Elsewhere = (props: { readonly name: string }) => {
   const texts = useTexts("devices");
   return (
     <main class="waking">
-      <h1>{texts.otherTab.title(props.name)}</h1>
+      <h1>{texts.otherTab.title(shortName(props.name))}</h1>
       <p>{texts.otherTab.explanation}</p>
     </main>
   );

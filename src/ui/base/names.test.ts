@@ -13,6 +13,22 @@ test("a nara is shown by its nickname, or by its name if it has none", () => {
   expect(shown({ alice: "Mochi", bob: "Bob", carol: "" })).toEqual(["Mochi", "Bob", "carol"]);
 });
 
+test("a generated name loses its number unless another nara has the same words", () => {
+  const naras = { "calm-owl-001": "", "salty-donut-996": "", "calm-owl-002": "", "Pi.local": "" };
+  expect(shown(naras)).toEqual(["Calm Owl", "Salty Donut", "Calm Owl 002", "Pi.local"]);
+});
+
+test("a nickname and a short name cannot pass for each other", () => {
+  expect(shown({ alice: "", "salty-donut-996": "", eve: "Salty Donut" }).slice(1)).toEqual([
+    "Salty Donut 996",
+    "Salty Donut (eve)",
+  ]);
+  expect(shown({ "salty-donut-996": "", eve: "Salty Donut" })).toEqual([
+    "Salty Donut",
+    "Salty Donut (eve)",
+  ]);
+});
+
 test("plain nicknames stand alone in every script, also with emoji", () => {
   const nicknames = { alice: "", bob: "José María", carol: "Аня", dave: "さくら 🌸" };
   expect(shown(nicknames)).toEqual(["alice", "José María", "Аня", "さくら 🌸"]);

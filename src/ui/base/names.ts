@@ -2,13 +2,15 @@
  * What the page calls each nara, and whether a person is behind it.
  *
  * A nickname stands first, but anybody can choose any nickname. So it stands alone only if it is plain
- * and no other nara has a similar one. Otherwise the real name follows it.
+ * and no other nara has a similar one. Otherwise the real name follows it. Without a nickname,
+ * `salty-donut-996` is "Salty Donut", or "Salty Donut 996" if another nara could be meant.
  */
 
 import { createMemo } from "solid-js";
 import { rightToLeft } from "../../nara/codec/written-text.ts";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
+import { numberedName, shortName } from "../../shared/short-name.ts";
 import { generatedName } from "./write-words.ts";
 
 /**
@@ -22,8 +24,10 @@ import { generatedName } from "./write-words.ts";
 export type NaraKind = "me" | "person" | "resident" | "unknown";
 
 export interface NaraNames {
-  /** The nickname, or the real name if there is none. "Ben (noisy-bear-189)" if "Ben" is ambiguous. */
+  /** The nickname, or else `plainName`. "Ben (noisy-bear-189)" if "Ben" is ambiguous. */
   shownName(name: string): string;
+  /** Ignores the nickname: "Salty Donut", or "Salty Donut 996" if that is ambiguous. */
+  plainName(name: string): string;
   /** "" for none. Never show it without the real name beside it. */
   nicknameOf(name: string): string;
   kindOf(name: string): NaraKind;
@@ -91,7 +95,9 @@ export const createNames = (
   );
   const byName = createMemo(() => withShownNames(naras()));
   const anyName = createMemo(() => {
-    const words = naras().flatMap(({ name, nickname }) => (nickname ? [name, nickname] : [name]));
+    const words = [...byName().values()]
+      .flatMap(({ name, plain, nickname }) => [name, plain, nickname])
+      .filter((word) => word !== "");
     const choices = words.map((word) => word.replace(/[$()*+./?[\\\]^{|}]/g, "\\$&"));
     return new RegExp(
       `(?<![\\p{L}\\d-])(${[generatedName, ...choices].join("|")})(?![\\p{L}\\d-])`,
@@ -101,8 +107,14 @@ export const createNames = (
   const kindOf = (name: string): NaraKind => byName().get(name)?.kind ?? "unknown";
   const rank = (item: string | { readonly name: string }): number =>
     ["me", "person"].includes(kindOf(typeof item === "string" ? item : item.name)) ? 0 : 1;
+  /** Events also mention naras that mine has not met. These must not pass for one that it knows. */
+  const usedWords = createMemo(() => new Set(naras().flatMap(wordsFor)));
+  const plainName = (name: string): string =>
+    byName().get(name)?.plain ??
+    (usedWords().has(simplified(shortName(name))) ? numberedName(name) : shortName(name));
   return {
-    shownName: (name) => byName().get(name)?.shown ?? name,
+    shownName: (name) => byName().get(name)?.shown ?? plainName(name),
+    plainName,
     nicknameOf: (name) => byName().get(name)?.nickname ?? "",
     kindOf,
     isPerson: (name) => kindOf(name) === "person",
@@ -112,20 +124,30 @@ export const createNames = (
   };
 };
 
-export function withShownNames(naras: readonly Named[]): Map<string, Named & { shown: string }> {
+export function withShownNames(
+  naras: readonly Named[],
+): Map<string, Named & { shown: string; plain: string }> {
   const users = new Map<string, number>();
-  for (const { name, nickname } of naras) {
-    for (const word of new Set([name, nickname].map(simplified))) {
-      users.set(word, (users.get(word) ?? 0) + 1);
-    }
-  }
-  const shown = ({ name, nickname, kind }: Named): string => {
-    if (nickname === "" || nickname === name) return name;
+  for (const word of naras.flatMap(wordsFor)) users.set(word, (users.get(word) ?? 0) + 1);
+  const plain = ({ name, kind }: Named): string =>
+    kind === "me" || users.get(simplified(shortName(name))) === 1
+      ? shortName(name)
+      : numberedName(name);
+  const shown = (nara: Named): string => {
+    const { name, nickname, kind } = nara;
+    if (nickname === "" || nickname === name) return plain(nara);
     const isAmbiguous = users.get(simplified(nickname)) !== 1 || !isPlain(nickname);
     return isAmbiguous && kind !== "me" ? `${isolated(nickname)} (${name})` : isolated(nickname);
   };
-  return new Map(naras.map((one) => [one.name, { ...one, shown: shown(one) }]));
+  return new Map(
+    naras.map((nara) => [nara.name, { ...nara, shown: shown(nara), plain: plain(nara) }]),
+  );
 }
+
+/** Everything that this nara may be called, simplified. */
+const wordsFor = ({ name, nickname }: Named): string[] => [
+  ...new Set([name, shortName(name), nickname].map(simplified)),
+];
 
 /**
  * Words without digits or signs, all in Latin letters or none, and perhaps emoji. So it can neither look like

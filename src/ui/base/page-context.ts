@@ -64,6 +64,7 @@ export interface PageFlags {
 /** What this browser has seen already, and what the person has chosen in it. */
 export type PageFlag =
   | "birth-shown"
+  | "name-asked"
   | "introduced"
   | "trend-explained"
   | "install-offer-closed"

@@ -1,7 +1,9 @@
+import { shortName } from "../../shared/short-name.ts";
+
 /** The shape of a generated name, for a regular expression. */
 export const generatedName = "[a-z]+-[a-z]+-\\d{3}";
 
-/** Sets the text of an element that Solid does not draw. Generated names in it are kept from being translated. */
+/** Sets the text of an element that Solid does not draw. Generated names in it are shortened, and never translated. */
 export function writeWords(element: HTMLElement, text: string): void {
   const parts = text.split(new RegExp(`\\b(${generatedName})\\b`));
   element.textContent = parts.length === 1 ? text : "";
@@ -9,7 +11,7 @@ export function writeWords(element: HTMLElement, text: string): void {
   // One span around all parts, because the element may be a grid.
   element
     .appendChild(document.createElement("span"))
-    .append(...parts.map((part, at) => (at % 2 === 1 ? untranslated(part) : part)));
+    .append(...parts.map((part, at) => (at % 2 === 1 ? untranslated(shortName(part)) : part)));
 }
 
 const untranslated = (textContent: string): HTMLElement =>

@@ -1,31 +1,36 @@
 /** Shows the names of naras: nickname first, and people different from residents (base/names.ts). */
+
 import { Index, Show } from "solid-js";
 import type { NaraCard } from "../../nara/view/view.ts";
+import { shortName } from "../../shared/short-name.ts";
 import { hasNamesake, useFriendName } from "../base/friend-names.ts";
 import type { NaraNames } from "../base/names.ts";
 import { usePage } from "../base/page-context.ts";
 
 export const useNames = (): NaraNames => usePage().names;
 
-/** The name of one nara. That of another person's nara is a filled pill. */
+/**
+ * The name of one nara. That of another person's nara is a filled pill. Tests read the full name from
+ * `data-name`, and that of the page's own nara from `data-me`.
+ */
 export const NaraName = (props: { readonly name: string; readonly withRealName?: boolean }) => {
   const { shownName, nicknameOf, kindOf } = useNames();
-  const nickname = () => (props.withRealName ? nicknameOf(props.name) : "");
-  /** Tests read the real name of my nara from the element with this mark. */
-  const mark = () => (props.withRealName && kindOf(props.name) === "me" ? "" : undefined);
+  const label = (): string =>
+    props.withRealName ? nicknameOf(props.name) || shortName(props.name) : shownName(props.name);
   return (
     <>
       <bdi
         translate="no"
         class="nara-name"
         classList={{ person: kindOf(props.name) === "person" }}
-        data-me={nickname() ? undefined : mark()}
+        data-name={props.name}
+        data-me={props.withRealName && kindOf(props.name) === "me" ? props.name : undefined}
       >
-        {nickname() || shownName(props.name)}
+        {label()}
       </bdi>
-      <Show when={nickname()}>
+      <Show when={props.withRealName && label() !== props.name}>
         {" "}
-        <bdi translate="no" class="real-name" data-me={mark()}>
+        <bdi translate="no" class="real-name">
           {props.name}
         </bdi>
       </Show>

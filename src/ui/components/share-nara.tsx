@@ -1,12 +1,14 @@
 /** Buttons that share a link. An installed app has no address bar. */
+
 import type { JSX } from "solid-js";
 import { addressOf } from "../../shared/addresses.ts";
+import { shortName } from "../../shared/short-name.ts";
 import { linkTo } from "../base/navigation.tsx";
 import { useTexts } from "../base/page-context.ts";
 import { Answer, createAnswer } from "./answer.tsx";
 
 export const ShareNara = (props: { readonly name: string }) => (
-  <ShareLink title={props.name} url={linkTo(addressOf("nara", props.name))}>
+  <ShareLink title={shortName(props.name)} url={linkTo(addressOf("nara", props.name))}>
     {useTexts("sharing").share}
   </ShareLink>
 );

@@ -40,7 +40,8 @@ const first = (): HostState => {
   }
 };
 
-if (scene !== "birth") localStorage.setItem("nara-tab:birth-shown", "yes");
+if (scene !== "birth")
+  for (const flag of ["birth-shown", "name-asked"]) localStorage.setItem(`nara-tab:${flag}`, "yes");
 const page = await (await fetch("/index.html")).text();
 const landscape = new DOMParser().parseFromString(page, "text/html").querySelector(".landscape");
 if (landscape !== null) document.querySelector("#landscape")?.replaceWith(landscape);

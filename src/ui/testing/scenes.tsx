@@ -12,7 +12,7 @@ import { createFakeHost, runningState } from "./fake-host.ts";
 import { sampleFarNews, sampleNews } from "./sample-news.ts";
 
 const asked = new URLSearchParams(location.search);
-localStorage.setItem("nara-tab:birth-shown", "yes");
+for (const flag of ["birth-shown", "name-asked"]) localStorage.setItem(`nara-tab:${flag}`, "yes");
 localStorage.setItem("nara-tab:introduced", "yes");
 const page = await (await fetch("/index.html")).text();
 const landscape = new DOMParser().parseFromString(page, "text/html").querySelector(".landscape");

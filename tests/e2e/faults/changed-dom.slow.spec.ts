@@ -2,7 +2,7 @@
 import { expect, type Page, test } from "@playwright/test";
 import { addressOf } from "../../../src/shared/addresses.ts";
 import { embedLine, villageLine } from "../../../src/ui/components/embed-line.ts";
-import { firstNeighbourName, openView, visitAfterBirth } from "../support/nara-page.ts";
+import { firstNeighbourName, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 import { startWebsite } from "../support/website.ts";
 
@@ -106,7 +106,7 @@ test("a village and the frame of one nara work while they are translated", async
   website.html = embedLine(neighbour, server.url);
   await page.goto(website.url);
   await expect(frame.locator("#mood font font")).toBeVisible();
-  await expect(frame.locator("h1")).toHaveText(neighbour);
+  await expect(frame.locator("h1")).toHaveText(shortName(neighbour));
 
   website.html = villageLine(server.url, "naras");
   await page.goto(website.url);

@@ -1,7 +1,7 @@
 /** The service worker stores only the files of the build (docs/explanation/loading.md). */
 import { expect, type Page, test } from "@playwright/test";
 import { faults, type Gateway, startGateway } from "../support/gateway.ts";
-import { naraNameOn, navigateTo, visit } from "../support/nara-page.ts";
+import { naraNameOn, navigateTo, shortName, visit } from "../support/nara-page.ts";
 import { copyAsNextBuild } from "../support/next-build.ts";
 import { startServerOf } from "../support/server.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
@@ -33,7 +33,7 @@ for (const [file, fault] of [
     await page.evaluate(() => localStorage.setItem("nara-tab:language", "es"));
     await page.reload();
     await expect(page.getByRole("link", { name: "Correo" })).toBeVisible();
-    await expect(page.getByRole("heading", { level: 1 })).toHaveText(name);
+    await expect(page.getByRole("heading", { level: 1 })).toHaveText(shortName(name));
   });
 }
 

@@ -1,6 +1,6 @@
 /** Steps for tests in which a user has several devices. */
-import { expect, type Locator, type Page } from "@playwright/test";
-import { openView } from "./nara-page.ts";
+import type { Locator, Page } from "@playwright/test";
+import { expectOwnName, openView } from "./nara-page.ts";
 
 export const ownName = (page: Page): Locator => page.locator("[data-me]").first();
 export const useHereButton = (page: Page): Locator =>
@@ -18,5 +18,5 @@ export const shownCode = async (page: Page): Promise<string> =>
 
 export async function continueAs(page: Page, name: string): Promise<void> {
   await page.getByRole("button", { name: `Continue as ${name}` }).click();
-  await expect(ownName(page)).toContainText(name);
+  await expectOwnName(page, name);
 }

@@ -1,5 +1,10 @@
-/** Finds parts of the page by their accessible names. */
+/**
+ * Finds parts of the page. `name` is always the full name of a nara, as in addresses. The page shows
+ * `shortName(name)` instead, or a nickname, which `shownNameOn` reads.
+ */
 import { expect, type Locator, type Page } from "@playwright/test";
+
+export { shortName } from "../../../src/shared/short-name.ts";
 
 /** Opens a page and waits until its nara has a name. */
 export async function visit(page: Page, url: string): Promise<string> {
@@ -55,12 +60,23 @@ export async function missedEventsAreFetched(page: Page): Promise<void> {
   await page.keyboard.press("Escape");
 }
 
-/** The name of the page's own nara. */
+/** The full name of the page's own nara. */
 export async function naraNameOn(page: Page): Promise<string> {
   const me = page.locator("[data-me]").first();
   await expect(me).toHaveText(/\S/);
-  return ((await me.textContent()) ?? "").trim();
+  return (await me.getAttribute("data-me")) ?? "";
 }
+
+export const expectOwnName = (page: Page, name: string): Promise<void> =>
+  expect(page.locator("[data-me]").first()).toHaveAttribute("data-me", name);
+
+/** What the page calls another nara, which must be on the hill or in the list of neighbours. */
+export const shownNameOn = async (page: Page, name: string): Promise<string> =>
+  (await page.locator(`[data-name="${name}"]`).first().textContent()) ?? "";
+
+/** The question hides the offer to install, and the offer of a nap. */
+export const skipNameQuestion = (page: Page): Promise<void> =>
+  page.getByRole("button", { name: "Skip", exact: true }).click();
 
 /** All neighbours on the page "Neighbours", or the few that stand on the hill of Home. */
 export const neighbours = (page: Page): Locator =>
@@ -68,12 +84,13 @@ export const neighbours = (page: Page): Locator =>
 
 /** Waits for a neighbour. The order of the list can change, so use {@link neighbourLink} to click on it. */
 export const firstNeighbourName = async (page: Page): Promise<string> =>
-  ((await neighbours(page).first().getByRole("link").textContent()) ?? "").trim();
+  (await neighbours(page).locator("[data-name]").first().getAttribute("data-name")) ?? "";
+
+export const neighbourNamed = (page: Page, name: string): Locator =>
+  neighbours(page).filter({ has: page.locator(`[data-name="${name}"]`) });
 
 export const neighbourLink = (page: Page, name: string): Locator =>
-  neighbours(page)
-    .getByRole("link")
-    .filter({ hasText: new RegExp(`^\\s*${name}\\s*$`) });
+  neighbourNamed(page, name).getByRole("link");
 
 export const timeline = (page: Page): Locator =>
   page.getByRole("region", { name: "Diary" }).getByRole("listitem");

@@ -6,8 +6,10 @@
  * meet it as soon as it lives there. Then this website gets a new guest. Otherwise everybody could see when
  * the nara of that page reads the website.
  */
+
 import { createEffect, on, onCleanup } from "solid-js";
 import type { Cancel } from "../../../nara/base/ports.ts";
+import { shortName } from "../../../shared/short-name.ts";
 import { followNews } from "../../base/follow-news.ts";
 import type { PageContext } from "../../base/page-context.ts";
 import type { CommandAnswer } from "../../components/answer.tsx";
@@ -38,7 +40,7 @@ export function createKeptGuest(
     stopFollowing();
     if (!(await answer.waitFor(client.ask("start-anew", {}))).ok) return;
     flags.set("guest-kept", false);
-    answer.show(texts.guestMoved(name));
+    answer.show(texts.guestMoved(shortName(name)));
   };
   const stopFollowing = (): void => stopNews?.();
   const follow = (): void => {
@@ -63,7 +65,7 @@ export function createKeptGuest(
       flags.set("guest-kept", true);
       const sending = sendSoul(page, code);
       if (!(await answer.waitFor(sending)).ok) return;
-      answer.show(texts.continueInWindow(client.view.me.name));
+      answer.show(texts.continueInWindow(shortName(client.view.me.name)));
       follow();
     },
   };

@@ -35,7 +35,7 @@ interface ReadersProps {
 }
 
 export const Readers = (props: ReadersProps) => {
-  const { client, catalogue, creatures, now } = usePage();
+  const { client, catalogue, creatures, names, now } = usePage();
   const { village: texts, scene, touch, games } = catalogue;
   const { answer } = props;
   const { me } = client.view;
@@ -126,6 +126,12 @@ export const Readers = (props: ReadersProps) => {
     onCleanup(() => clearTimeout(timer));
   });
 
+  /** A village shows no nicknames. */
+  const withPlainNames = (text: string): string =>
+    text.replace(/[a-z]+-[a-z]+(-\d{3})?/g, (word) =>
+      shown.isShownName(word) ? names.plainName(word) : word,
+    );
+
   const Nara = (one: { readonly looks: NeighbourView | typeof me }) => {
     const name = (): string => one.looks.name;
     const isMe = name() === me.name;
@@ -151,11 +157,11 @@ export const Readers = (props: ReadersProps) => {
               translate={isMe ? "yes" : "no"}
               classList={{ person: shown.isReader(name()) }}
             >
-              {isMe ? `${texts.you}${props.isWaving ? " 👋" : ""}` : name()}
+              {isMe ? `${texts.you}${props.isWaving ? " 👋" : ""}` : names.plainName(name())}
             </span>
           </span>
           <span class="hidden">
-            <PlainNamesIn text={isMe ? texts.yourNaraNamed(name()) : name()} />
+            <PlainNamesIn text={withPlainNames(isMe ? texts.yourNaraNamed(name()) : name())} />
           </span>
         </button>
       </li>
@@ -194,7 +200,9 @@ export const Readers = (props: ReadersProps) => {
         <PlainNamesIn
           text={
             troublesOf(catalogue.notices, client)[0] ??
-            shown.newsIn(texts, scene, client.view, { played: played(), told: told() }, now())
+            withPlainNames(
+              shown.newsIn(texts, scene, client.view, { played: played(), told: told() }, now()),
+            )
           }
         />
       </p>

@@ -17,7 +17,8 @@ import {
 
 type VillageTexts = Catalogue["village"];
 
-const isShownName = (name: string): boolean => isGeneratedName(name) || isVillageResidentName(name);
+export const isShownName = (name: string): boolean =>
+  isGeneratedName(name) || isVillageResidentName(name);
 
 /** The others are the residents of the village. */
 export const isReader = (name: string): boolean => !isVillageResidentName(name);

@@ -1,7 +1,9 @@
 /** The frame on a website: the guest of this reader, and the naras of the others who read it now. */
+
 import { createEffect, createMemo, createSignal, onCleanup, Show } from "solid-js";
 import { addressOf } from "../../../shared/addresses.ts";
 import { scenerySvg } from "../../../shared/creature/scenery.ts";
+import { shortName } from "../../../shared/short-name.ts";
 import { applyAura } from "../../base/apply-aura.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { createAnswer } from "../../components/answer.tsx";
@@ -84,7 +86,9 @@ export const Village = (props: { readonly name: string; readonly isCount: boolea
           </button>
         </Readers>
         <dialog ref={dialog} aria-label={texts.whatIsThis} onClose={() => setDialogHeight(0)}>
-          <p>{texts.explanation(<strong translate="no">{client.view.me.name}</strong>)}</p>
+          <p>
+            {texts.explanation(<strong translate="no">{shortName(client.view.me.name)}</strong>)}
+          </p>
           <p>{texts.keepExplanation}</p>
           <form method="dialog">
             <button type="submit" class="primary">

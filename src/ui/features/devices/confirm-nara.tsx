@@ -36,6 +36,7 @@ export const ConfirmNara = ({ nara, isKeptGuest, onDone, onCancel }: ConfirmNara
     const { soul, name } = nara;
     const command = isKeptGuest ? "import-soul" : "sign-in";
     flags.set("birth-shown", true);
+    flags.set("name-asked", !isKeptGuest);
     if (!(await answer.waitFor(client.ask(command, { soul, name }))).ok) return;
     if (isKeptGuest) letServerRemember(name);
     onDone();

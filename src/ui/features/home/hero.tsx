@@ -16,36 +16,26 @@ export const Hero = (props: { readonly birth: BirthSteps }) => {
   const [mood, setMood] = createSignal<Mood>("awake");
   let hero!: HTMLElement;
   const isBeingBorn = (): boolean => props.birth.step() !== "home";
-  const nickname = (): string => names.nicknameOf(me.name);
+  const shownName = (): string => names.shownName(me.name);
 
   return (
     <section class="hero" aria-label={texts.yourNara} ref={hero}>
-      <button type="button" class="pat" aria-label={texts.pat(names.shownName(me.name))}>
+      <button type="button" class="pat" aria-label={texts.pat(shownName())}>
         <span class="figure">
           <Creature looks={me} mood={newbornMoods[props.birth.step()] ?? mood()} />
         </span>
       </button>
       <div class="plate">
-        <h1 class="my-name" aria-label={isBeingBorn() ? me.name : undefined}>
-          <Show when={nickname() === ""} fallback={<bdi translate="no">{nickname()}</bdi>}>
-            <bdi translate="no" data-me dir="ltr">
-              <Show when={isBeingBorn()} fallback={me.name}>
-                <For each={me.name.split(/(?<=-)/)}>
-                  {(word, at) => <span style={{ "--at": at() }}>{word}</span>}
-                </For>
-              </Show>
-            </bdi>
-          </Show>
+        <h1 class="my-name" aria-label={isBeingBorn() ? shownName() : undefined}>
+          <bdi translate="no" data-me={me.name}>
+            <Show when={isBeingBorn()} fallback={shownName()}>
+              <For each={shownName().split(/(?<=[ -])/)}>
+                {(word, at) => <span style={{ "--at": at() }}>{word}</span>}
+              </For>
+            </Show>
+          </bdi>
         </h1>
-        <p class="identity">
-          <Show when={nickname() !== ""}>
-            <bdi translate="no" data-me>
-              {me.name}
-            </bdi>
-            {" · "}
-          </Show>
-          {common.character(me.personality).join(", ")}
-        </p>
+        <p class="identity">{common.character(me.personality).join(", ")}</p>
         <InTurn isFirst>
           <Show when={!isBeingBorn()}>
             <Scene area={hero} onMood={setMood} />

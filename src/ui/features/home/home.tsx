@@ -1,4 +1,5 @@
 /** The home page: my nara in its landscape, its aura and clout, and the diary. */
+
 import { createEffect, onCleanup, Show } from "solid-js";
 import { Link, useViews } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
@@ -11,6 +12,7 @@ import { CloutCard } from "./clout-card.tsx";
 import { Diary } from "./diary/diary.tsx";
 import { Hero } from "./hero.tsx";
 import { InstallOffer } from "./install/install-offer.tsx";
+import { NameQuestion } from "./name-question.tsx";
 import { NotificationOffer } from "./notification-offer.tsx";
 import { PlazaNotice } from "./plaza-notice.tsx";
 import { RecoveryNotices } from "./recovery-notices.tsx";
@@ -43,6 +45,7 @@ export const Home = () => {
             <CloutCard />
           </div>
           <div class="notices">
+            <NameQuestion />
             <LetterCard />
             <PlazaNotice />
             <Show when={client.view.sync.state === "quota"}>

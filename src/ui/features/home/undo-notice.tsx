@@ -8,7 +8,7 @@ import { fetchReplacedNaras } from "../settings/fetch-replaced-naras.ts";
 const shownForMs = 600_000;
 
 export const UndoNotice = () => {
-  const { client, flags, now } = usePage();
+  const { client, flags, names, now } = usePage();
   const texts = useTexts("notices");
   const replaced = fetchReplacedNaras(client);
   const [isClosed, setClosed] = createSignal(false);
@@ -26,11 +26,11 @@ export const UndoNotice = () => {
       {(nara) => (
         <p class="notice">
           {texts.replaced(
-            <bdi translate="no">{client.view.me.name}</bdi>,
-            <bdi translate="no">{nara().name}</bdi>,
+            <bdi translate="no">{names.plainName(client.view.me.name)}</bdi>,
+            <bdi translate="no">{names.plainName(nara().name)}</bdi>,
           )}{" "}
           <Link view="settings" class="link">
-            {texts.bringBack(<bdi translate="no">{nara().name}</bdi>)}
+            {texts.bringBack(<bdi translate="no">{names.plainName(nara().name)}</bdi>)}
           </Link>{" "}
           <button type="button" onClick={() => close(nara().replacedAtMs)}>
             {texts.dismiss}

@@ -157,7 +157,7 @@ const Card = (props: CardProps) => (
   <li>
     <Creature looks={props.looks} asleep={!props.isAwake} />
     <Link view="nara" subject={props.friend ? subjectOf(props.friend) : props.looks.name}>
-      <FriendOrNaraName friend={props.friend} name={props.looks.name} withRealName />
+      <FriendOrNaraName friend={props.friend} name={props.looks.name} />
     </Link>
     {props.children}
   </li>

@@ -41,6 +41,7 @@ export const ImportSoul = (props: ImportSoulProps) => {
     await inspect();
   };
   const restore = async (): Promise<void> => {
+    page.flags.set("name-asked", true);
     if ((await answer.waitFor(page.client.ask("import-soul", entered()))).ok) props.onDone?.();
   };
   return (
