@@ -29,9 +29,9 @@ export const Dialog = (props: DialogProps) => {
     // Closing it returns the focus to the link that opened it.
     dialog.close();
   });
-  const onBackdrop = (event: MouseEvent): void => {
-    if (event.target === dialog) dialog.close();
-  };
+  // A drag between the content and the backdrop, such as a text selection, also fires a click on the
+  // dialog, which is their common ancestor. So the press and the release must both be on the backdrop.
+  let isOnBackdrop = false;
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: Esc closes a dialog natively
     <dialog
@@ -39,7 +39,13 @@ export const Dialog = (props: DialogProps) => {
       class={props.class}
       aria-labelledby={`${props.id}-title`}
       onClose={() => isMounted && closeSheets()}
-      onClick={onBackdrop}
+      onPointerDown={({ target }) => {
+        isOnBackdrop = target === dialog;
+      }}
+      onPointerUp={({ target }) => {
+        isOnBackdrop &&= target === dialog;
+      }}
+      onClick={({ target }) => isOnBackdrop && target === dialog && dialog.close()}
     >
       <div class="dialog-body">
         <div class="dialog-head" ref={head}>

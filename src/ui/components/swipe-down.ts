@@ -9,8 +9,8 @@ export const closeWhenSwipedDown = (sheet: HTMLDialogElement, head: HTMLElement)
     sheet.style.translate = distancePx > 0 ? `0 ${distancePx}px` : "";
   };
   head.addEventListener("pointerdown", (event) => {
-    const isButton = (event.target as Element).closest("button") !== null;
-    if (event.pointerType !== "touch" || isButton) return;
+    const isControl = (event.target as Element).closest("button, a") !== null;
+    if (event.pointerType !== "touch" || isControl) return;
     startY = event.clientY;
     head.setPointerCapture(event.pointerId);
   });
