@@ -114,7 +114,7 @@ async function storeLetters({ writer, reader }: Friends, count: number): Promise
     ];
   }).flat();
   await ask(writer.page, "importUserData", [JSON.stringify({ owner: writer.key, records })]);
-  const { length } = await ask(writer.page, "latestLetters", [reader.key, count]);
+  const { length } = (await ask(writer.page, "conversationWith", [reader.key, count])).entries;
   if (length !== count) throw new Error(`only ${length} of ${count} letters were stored`);
   await ask(writer.page, "syncNow", []);
 }
@@ -124,7 +124,8 @@ async function sendLetter({ writer, reader }: Friends, index: number) {
   const text = `Letter number ${index}.`;
   await writer.page.getByLabel("Your letter").fill(text);
   await pause(settleMs);
-  const [saved, arrived] = [await watchFor(writer.page, text), await watchFor(reader.page, text)];
+  const saved = await watchFor(writer.page, text);
+  const arrived = await watchFor(reader.page, "Tap to open");
   const clickedAtMs = await writer.page
     .getByRole("button", { name: "Send letter" })
     .evaluate((button: HTMLElement) => {
@@ -132,7 +133,9 @@ async function sendLetter({ writer, reader }: Friends, index: number) {
       button.click();
       return nowMs;
     });
-  return { savedMs: (await saved()) - clickedAtMs, arrivedMs: (await arrived()) - clickedAtMs };
+  const [savedAtMs, arrivedAtMs] = [await saved(), await arrived()];
+  await reader.page.getByRole("button", { name: "Tap to open" }).click();
+  return { savedMs: savedAtMs - clickedAtMs, arrivedMs: arrivedAtMs - clickedAtMs };
 }
 
 /** The page takes the time itself, because Playwright's polling would add to it. */

@@ -58,6 +58,8 @@ export const dateFormats = (dayLocale: string, clockLocale: string) => {
     dateWithWeekday: day({ weekday: "long", day: "numeric", month: "long" }),
     /** "Wed". */
     weekday: day({ weekday: "short" }),
+    /** "Wednesday". */
+    longWeekday: day({ weekday: "long" }),
     /** "14:05". */
     time,
     /** "14:05:30". */

@@ -62,7 +62,9 @@ async function openBrowser(profile: Profile) {
 
 const ana = { ...openManners, nickname: "Ana", teasesOthers: false };
 const friendKey: string = JSON.parse(JSON.parse(oldBackup.userData!).friends).friends[0].card.key;
-const letters = { value: [{ text: "Dear Ana" }, { text: "Dear Ben", state: "delivered" }] };
+const letters = {
+  value: { entries: [{ text: "Dear Ana" }, { text: "Dear Ben", state: "delivered" }] },
+};
 
 test("the data of version 0.2 is in the first view, and replaced naras get theirs", async () => {
   const { host, page, view } = await openBrowser(createProfile(oldEntries));
@@ -74,7 +76,7 @@ test("the data of version 0.2 is in the first view, and replaced naras get their
       view: { preferences: ana, friends: { all: [{ key: friendKey }] } },
     },
   });
-  expect(await ask(host, page, "latestLetters", [friendKey, 9])).toMatchObject(letters);
+  expect(await ask(host, page, "conversationWith", [friendKey, 9])).toMatchObject(letters);
   expect(await ask(host, page, "listSouvenirs", [])).toMatchObject({ value: oldEntries.souvenirs });
   expect(JSON.stringify(Object.fromEntries(host.values.stored))).not.toMatch(
     /"manners"|"souvenirs"|friends of|note of/,
@@ -126,7 +128,7 @@ test("a rename copies preferences, album and the sync switch, or fails as a whol
 test("a backup file of version 0.2 is restored", async () => {
   const { host, page } = await openBrowser(createProfile());
   expect(await ask(host, page, "import-soul", oldBackup)).toEqual(accepted);
-  expect(await ask(host, page, "latestLetters", [friendKey, 9])).toMatchObject(letters);
+  expect(await ask(host, page, "conversationWith", [friendKey, 9])).toMatchObject(letters);
   expect(await ask(host, page, "exportUserData", [])).toMatchObject({
     value: expect.stringContaining("buy milk"),
   });

@@ -57,14 +57,14 @@ test("a newcomer accepts a link, and the two play a game", async ({ browser }) =
   expect(await complaintsOf(ana)).toEqual([]);
   await ana.getByRole("link", { name: "Play a game" }).click();
   await button(ana, "Rock").click();
-  await expect(ana.getByText("Now it is the turn of Ben.")).toBeVisible();
+  await expect(ana.getByText("Ben's turn.")).toBeVisible();
 
   await openView(ben, `/nara/${anaName}/game`);
-  await expect(ben.getByText("Ana has chosen a hand. It is your turn.")).toBeVisible();
+  await expect(ben.getByText("Ana has picked a hand. Your turn.")).toBeVisible();
   await button(ben, "Paper").click();
-  await expect(ana.getByText("Games: you won 0, lost 1, 0 drawn.")).toBeVisible();
+  await expect(ana.getByText("Ben's paper wraps your rock. Ben leads 1–0.")).toBeVisible();
   await button(ana, "Rock").click();
-  await expect(ben.getByText("Last game: your paper wraps the rock of Ana.")).toBeVisible();
+  await expect(ben.getByText("Last game: Your paper wraps Ana's rock.")).toBeVisible();
 });
 
 test("a link that was withdrawn makes no friend", async ({ browser }) => {

@@ -128,9 +128,7 @@ test("a nara in another village has a page, a card and pats, and can be a friend
 
   await ana.goto(await invitationOf(ben));
   await ana.getByRole("button", { name: "Accept", exact: true }).click();
-  await expect(
-    ana.getByText(`${shortName(benName)} lives in another village, and is awake`),
-  ).toBeVisible();
+  await expect(ana.getByText("awake · in another village")).toBeVisible();
   await openView(ana, `/nara/${benName}`);
   await ana.getByRole("button", { name: `Wave at ${shortName(benName)}` }).click();
   await expect(portrait).toContainText("Your friend. It lives in another village.");

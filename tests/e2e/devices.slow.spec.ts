@@ -47,8 +47,14 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
   };
   const expectAllLetters = async (page: Page, from = ben): Promise<void> => {
     await openView(page, `/letters/${from}`);
-    for (const text of letters)
-      await expect(page.getByRole("dialog").getByText(text)).toHaveCount(1);
+    const dialog = page.getByRole("dialog");
+    const envelope = dialog.getByRole("button", { name: "Tap to open" });
+    // Letters may still be arriving, each in a new envelope.
+    await expect(async () => {
+      if (await envelope.isVisible()) await envelope.click({ timeout: 2000 });
+      const shown = await dialog.locator(".letter-text").allTextContents();
+      expect(shown.toSorted()).toEqual(letters.toSorted());
+    }).toPass({ timeout: 60_000 });
   };
   await write(friend, "Hello, phone");
 

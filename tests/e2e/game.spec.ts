@@ -19,19 +19,14 @@ test("a page plays rock-paper-scissors with a resident, by keyboard alone", asyn
   await neighbours(page).getByRole("link").press("Enter");
   await page.getByRole("link", { name: "Play a game" }).press("Enter");
   const game = page.getByRole("dialog", { name: /^Game with/ });
-  await expect(game.getByText("No games since your nara started.")).toBeVisible();
 
-  const told = /your paper wraps the rock|the scissors .* cut your paper|you two think alike/;
+  const told = /Your paper wraps .*rock|scissors cut your paper|You both chose paper/;
   // Both naras have just started, and cannot call each other yet.
   await expect(async () => {
     await game.getByRole("button", { name: "Paper" }).press("Enter");
     await expect(game.getByRole("status")).toHaveText(told, { timeout: 9000 });
   }).toPass({ timeout: 60_000 });
-  await expect(
-    game.getByText(
-      /^Against all neighbours, since your nara started: (1 won|0 won, 1 lost|.* 1 drawn)/,
-    ),
-  ).toBeVisible();
+  await expect(game.getByText(/^This visit: (1 won|0 won, 1 lost|.* 1 drawn)/)).toBeVisible();
   await expect(game.getByRole("button", { name: "Paper" })).toBeFocused();
 
   expect(await complaintsOf(page)).toEqual([]);

@@ -44,6 +44,7 @@ test("a letter reaches a friend, and its draft survives a failed save", { tag: "
   await ask(ben, "store-again", {});
   await ben.getByRole("button", { name: "Send letter" }).click();
   await ana.getByRole("link", { name: "A letter from" }).click();
+  await ana.getByRole("button", { name: "Tap to open" }).click();
   await expect(ana.locator(".letter-text")).toHaveText(["Dear Ana"]);
   await expect(ben.locator(".letter")).toHaveText([/Dear Ana.*Delivered/]);
   await Promise.all([ana.context().close(), ben.context().close()]);
@@ -78,7 +79,7 @@ test("a letter waits for a friend who is away, and comes first when she returns"
   await ben.getByRole("button", { name: "Send letter" }).click();
   await expect(paper).toHaveValue("");
   const bensLetters = ben.getByRole("list", { name: "Letters" }).getByRole("listitem");
-  await expect(bensLetters).toHaveText([/rematch.*At the post office/]);
+  await expect(bensLetters).toHaveText([/rematch.*Sent/]);
 
   const back = await ana.context().newPage();
   await visit(back, server.url);
@@ -93,12 +94,58 @@ test("a letter waits for a friend who is away, and comes first when she returns"
   await ben.keyboard.press("Escape");
 
   await back.getByRole("link", { name: `A letter from ${shortName(benName)}` }).click();
-  await expect(back.getByRole("dialog")).toContainText("the worm wants a rematch.");
+  const envelope = back.getByRole("button", { name: "Tap to open" });
+  await expect(envelope).toBeVisible();
+  await expect(back.getByRole("dialog")).not.toContainText("rematch");
+  await expect(back.locator("html")).toHaveAttribute("data-badge", "1");
+  expect(await complaintsOf(back)).toEqual([]);
+  await envelope.press("Enter");
+  await expect(back.locator(":focus")).toContainText("the worm wants a rematch.");
   await expect(back.locator("html")).toHaveAttribute("data-badge", "0");
   await back.getByLabel("Your letter").fill("Any time.");
   await back.getByRole("button", { name: "Send letter" }).click();
-  await expect(ben.getByRole("region", { name: "Letters" })).toContainText("1 unread letter");
+  const inbox = ben.getByRole("region", { name: "Letters" });
+  await expect(inbox).toContainText("A sealed letter");
   expect(await complaintsOf(back)).toEqual([]);
+  await inbox.getByRole("link").click();
+  await ben.getByRole("button", { name: "Tap to open" }).click();
+  await expect(ben.getByRole("log")).toContainText("Any time.");
+  await ben.keyboard.press("Escape");
+  await expect(inbox).toContainText("Any time.");
+});
+
+test("a letter that arrives in an open conversation can be heard, followed and selected", async ({
+  browser,
+}) => {
+  const [ana, ben] = [await newPhone(browser), await newPhone(browser)];
+  await visitAfterBirth(ana, server.url);
+  await visitAfterBirth(ben, server.url);
+  const { code, from } = await ask(ana, "invite", []);
+  await ask(ben, "acceptInvitation", [code]);
+  await navigateTo(ana, "Post");
+  await ana.getByRole("link", { name: "Write the first letter" }).click();
+
+  const field = ana.getByLabel("Your letter");
+  const emptyHeight = (await field.boundingBox())!.height;
+  await field.fill("one\ntwo\nthree");
+  expect((await field.boundingBox())!.height).toBeGreaterThan(emptyHeight);
+
+  await ask(ben, "writeLetter", [from.key, "Look: https://example.org/soup.\nשלום!"]);
+  await ask(ben, "writeLetter", [from.key, "Bring a spoon"]);
+  const log = ana.getByRole("dialog").getByRole("log");
+  await log.getByRole("button", { name: "2 letters from" }).click();
+  await expect(log.locator(".letter-text p:dir(ltr)")).toHaveText([/^Look/, "Bring a spoon"]);
+  await expect(log.locator(".letter-text p:dir(rtl)")).toHaveText(["שלום!"]);
+  await expect(log.getByRole("link")).toHaveAttribute("href", "https://example.org/soup");
+  await expect(field).toBeFocused();
+
+  await log.getByText("Bring a spoon").hover();
+  await ana.mouse.down();
+  await ana.mouse.move(5, 5);
+  await ana.mouse.up();
+  await expect(log).toBeVisible();
+  await ana.mouse.click(5, 5);
+  await expect(log).toBeHidden();
 });
 
 test("the postcard of a muted nara is hidden in Post and in the diary", async ({ browser }) => {

@@ -44,8 +44,12 @@ const button = (page: Page, name: string) => page.getByRole("button", { name, ex
 async function write(page: Page, text: string): Promise<void> {
   await page.getByLabel("Your letter").fill(text);
   await button(page, "Send letter").click();
-  await expect(page.getByText("At the post office").last()).toBeVisible();
+  await expect(
+    page.getByRole("listitem").filter({ hasText: text }).getByText("Sent."),
+  ).toBeVisible();
 }
+
+const openEnvelope = (page: Page) => page.getByRole("button", { name: "Tap to open" }).click();
 
 const allFiles = (): string =>
   readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -90,11 +94,12 @@ test("they become friends, write across a restart, play, and take their letters 
     await expect(page.getByText("A letter from Ben")).toBeVisible();
     await screenshot(page, "home");
     await page.getByText("A letter from Ben").click();
+    await openEnvelope(page);
     await expect(page.getByText(question)).toBeVisible();
     const name = new URL(page.url()).pathname.split("/").at(-1);
     await openView(page, `/nara/${name}/game`);
     await button(page, "Rock").click();
-    await expect(page.getByText("Now it is the turn of Ben.")).toBeVisible();
+    await expect(page.getByText("Ben's turn. You'll see who won when Ben's back.")).toBeVisible();
     await openView(page, `/letters/${name}`);
     await write(page, answer);
     return name;
@@ -102,12 +107,13 @@ test("they become friends, write across a restart, play, and take their letters 
 
   await asBen(async (page) => {
     await page.goto(`${server.url}/letters/${ana}`);
+    await openEnvelope(page);
     await expect(page.getByText(answer)).toBeVisible();
     await expect(page.getByText("Delivered")).toBeVisible();
     await screenshot(page, "letters");
     await openView(page, `/nara/${ana}/game`);
     await button(page, "Paper").click();
-    await expect(page.getByText("You have both chosen.")).toBeVisible();
+    await expect(page.getByText("You lead 1–0.")).toBeVisible();
     // Mail goes out in order, so the move is there when this letter is.
     await openView(page, `/letters/${ana}`);
     await write(page, "Your move.");
@@ -116,7 +122,7 @@ test("they become friends, write across a restart, play, and take their letters 
   const moved = await browser.newPage(phone);
   await asAna(async (page) => {
     await page.goto(`${server.url}/nara/${ben}/game`);
-    await expect(page.getByText("Games: you won 0, lost 1, 0 drawn.")).toBeVisible();
+    await expect(page.getByText("Ben leads 1–0.")).toBeVisible();
     await openView(page, "/settings");
     await page.getByText("Add a device", { exact: true }).click();
     const code = await page.locator(".link-code code").textContent();
@@ -149,7 +155,7 @@ test("they become friends, write across a restart, play, and take their letters 
 
   await asBen(async (page) => {
     await page.goto(`${server.url}/nara/${ana}/game`);
-    await expect(page.getByText("Games: you won 1, lost 0, 0 drawn.")).toBeVisible();
+    await expect(page.getByText("You lead 1–0.")).toBeVisible();
     await openView(page, `/nara/${ana}`);
     await screenshot(page, "friend");
   });

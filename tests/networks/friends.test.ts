@@ -50,21 +50,21 @@ test("a letter waits at the post office, arrives once, and gets a receipt", asyn
   expect(errors).toEqual([]);
 });
 
-test("a game takes one visit for each move, and no hand is shown before both have chosen", async () => {
-  const { open, close, done, ben, anaKey, benKey } = await invitedAndAccepted();
-  await done(ben.playWithFriend(anaKey, "rock"));
-  await close(ben);
+test("a conversation is paged from its end, but always reaches the first unread letter", async () => {
+  const { open, done, ben, anaKey, benKey } = await invitedAndAccepted();
   const ana = await open("ana");
-  expect(friendOf(ana)?.game).toMatchObject({ is: "my turn" });
-  expect(await done(ana.exportUserData())).not.toContain("rock");
+  for (const text of ["1", "2", "3"]) await done(ben.writeLetter(anaKey, text));
+  await done(ben.playWithFriend(anaKey, "rock"));
+  expect(await done(ana.conversationWith(benKey, 2))).toMatchObject({
+    entries: [{ text: "1" }, { text: "2" }, { text: "3" }, { game: { is: "my turn" } }],
+    hasEarlier: false,
+  });
+  await done(ana.markRead(benKey, "letters"));
+  await done(ana.writeLetter(benKey, "4"));
   await done(ana.playWithFriend(benKey, "paper"));
-  await close(ana);
-  const benAgain = await open("ben");
-  expect(friendOf(benAgain)?.game).toMatchObject({ is: "over", outcome: "lost" });
-  await close(benAgain);
-  expect(friendOf(await open("ana"))).toMatchObject({
-    game: { is: "over", theirs: "rock", outcome: "won" },
-    score: { won: 1, lost: 0, drawn: 0 },
+  expect(await done(ana.conversationWith(benKey, 2))).toMatchObject({
+    entries: [{ text: "4" }, { game: { outcome: "won" }, score: { won: 1 } }],
+    hasEarlier: true,
   });
 });
 
@@ -116,7 +116,7 @@ test("the order of a conversation does not depend on the clocks", async () => {
     await clock.pass({ seconds: 2 });
     await done(ben.writeLetter(anaKey, String(number + 1)));
   }
-  for (const letters of [ana.latestLetters(benKey, 10), ben.latestLetters(anaKey, 10)])
+  for (const letters of [ana.historyWith(benKey), ben.historyWith(anaKey)])
     expect((await done(letters)).map(({ text }) => text).join("")).toBe("123456");
 });
 

@@ -101,7 +101,9 @@ test.each([1, 2, 3])(
     const exports = new Set<string>();
     for (const device of devices) {
       const nara = await start(device);
-      const letters = await done(nara.latestLetters(nara.view().friends.all[0]!.key, 2000));
+      const letters = (await done(nara.historyWith(nara.view().friends.all[0]!.key))).filter(
+        ({ type }) => type === "letter",
+      );
       const texts = letters.map(({ text }) => text);
       expect(texts).toHaveLength(1000);
       for (const batch of written)

@@ -29,7 +29,9 @@ async function startServer(options: MemoryServerOptions = {}) {
     openLaptop: () => open("ana", { deviceStore: laptop }),
     write: (nara: Nara, text: string) => done(nara.writeLetter(friendOf(nara).key, text)),
     lettersOf: async (nara: Nara) =>
-      (await done(nara.latestLetters(friendOf(nara).key, 100))).map(({ text }) => text),
+      (await done(nara.historyWith(friendOf(nara).key)))
+        .filter(({ type }) => type === "letter")
+        .map(({ text }) => text),
     storedBytesOf: async (nara: Nara) =>
       (await store.snapshot())
         .filter(({ table, key }) => table === segments && key.startsWith(nara.runtime.me.publicKey))

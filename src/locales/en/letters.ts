@@ -1,57 +1,53 @@
 /** Letters, and what friends and readers have done. */
 import type { MailState } from "../../nara/view/view.ts";
-import { common } from "./common.ts";
+import { common, dates } from "./common.ts";
 
-/** The state of a letter that the person has written. */
-export type OwnLetterState = Exclude<MailState, "unread" | "read">;
+/** The state of a letter that the user has written. */
+type DeliveryState = Exclude<MailState, "unread" | "read"> | "offline";
 
-/** The conversation with a friend, the list in Post, and the card on Home. */
+const pastDay = (atMs: number, daysAgo: number): string =>
+  daysAgo < 7 ? dates.longWeekday(atMs) : dates.date(atMs);
+
+/** The conversation with a friend, the inbox in Post, and the card on Home. */
 export const letters = {
   title: "Letters",
-  titleWith: (name: string) => `Letters with ${name}`,
-  noFriends: "Letters are for friends. They are sealed, and they wait until your friend is back.",
+  noFriends: "Write to a friend, even while they're away. Only the two of you can read it.",
   invite: "Invite a friend",
   writeFirst: "Write the first letter",
-  notOpened: "not opened yet",
-  noLetters: (name: string) => `You and ${name} are friends. Write the first letter!`,
-  elsewhere: {
-    awake: (name: string) => `${name} lives in another village, and is awake now.`,
-    asleep: (name: string) => `${name} lives in another village, and is asleep now.`,
-    unknown: (name: string) => `${name} lives in another village.`,
-  },
-  notAFriend: (name: string) => `${name} is not your friend. Only friends can write to each other.`,
-  visit: (name: string) => `Visit ${name}`,
+  unopened: (count: number) => (count === 1 ? "A sealed letter" : `${count} sealed letters`),
   unread: (count: number) => (count === 1 ? "1 unread letter" : `${count} unread letters`),
   from: (name: string, count: number) =>
     `${count === 1 ? "A letter" : `${count} letters`} from ${name}`,
   sealed: "sealed, only you can read it",
   open: "Open",
-  you: "You",
+  conversation: "Conversation",
+  presence: {
+    awake: "awake",
+    asleep: "asleep",
+    asleepSince: (atMs: number, daysAgo: number) =>
+      `asleep since ${[dates.time(atMs), "yesterday"][daysAgo] ?? pastDay(atMs, daysAgo)}`,
+    elsewhere: "in another village",
+  },
+  notAFriend: (name: string) => `You can write to ${name} once you're friends.`,
+  noLetters: (name: string) => `Say hello! Only you and ${name} can read these letters.`,
   showEarlier: "Show earlier letters",
+  day: (atMs: number, daysAgo: number) => ["Today", "Yesterday"][daysAgo] ?? pastDay(atMs, daysAgo),
+  you: "You",
+  tapToOpen: (count: number) => (count === 1 ? "Tap to open" : `Tap to open ${count} letters`),
   field: "Your letter",
   placeholder: (name: string) => `Dear ${name},`,
-  onlyFor: (name: string) => `Sealed. Only ${name} can read it.`,
-  send: "Send letter",
-  states: {
-    pending: "Waiting here",
-    sent: "At the post office",
-    delivered: "Delivered",
-    full: "Not sent: the mailbox is full",
-    "no-mailbox": "Waiting here",
-    rejected: "Refused",
-  } satisfies Readonly<Record<OwnLetterState, string>>,
-  /** What happens next with a letter that is not delivered. */
-  next: {
-    pending: (_name: string): string =>
-      "Your nara takes it to the post office as soon as it can, while this page is open.",
-    sent: (name: string) => `It waits there for ${name}. You can close this page.`,
-    full: (_name: string): string => "Your letter is kept here, and your nara tries again.",
-    "no-mailbox": (name: string) =>
-      `${name} has no mailbox on this server. The letter arrives only while you are both here.`,
-    rejected: (name: string) => `${name} takes no letters from you now. Your letter is kept here.`,
-  },
-  noPostOffice: (name: string) =>
-    `There is no post office here. A letter arrives only while you and ${name} are both online.`,
+  remaining: (count: number) => (count === 1 ? "1 character left" : `${count} characters left`),
+  send: "Send",
+  sendLetter: "Send letter",
+  status: {
+    pending: () => "Sending…",
+    offline: () => "Waiting for a connection",
+    sent: (name) => `Sent. It'll arrive when ${name}'s back.`,
+    delivered: () => "Delivered",
+    "no-mailbox": (name) => `It'll arrive when you and ${name} are both online.`,
+    full: (name) => `Not sent yet: ${name}'s mailbox is full. Your nara will keep trying.`,
+    rejected: (name) => `Not delivered: ${name} isn't accepting your letters.`,
+  } as Readonly<Record<DeliveryState, (name: string) => string>>,
 };
 
 /** Rows of the diary about friends and readers. */

@@ -91,10 +91,10 @@ export const life = {
 export const deedResults = {
   whispered: (words: string, name: string) => `“${words}”, you whisper to ${name}.`,
   notRemembered: (words: string, name: string) =>
-    `“${words}”, you whisper to ${name}. It has heard you, but it forgets such jokes quickly.`,
-  called: (words: string, name: string) => `“${words}”, you call to ${name}.`,
+    `“${words}”, you whisper to ${name}. In one ear and out the other.`,
+  called: (words: string, name: string) => `“${words}”, you call out to ${name}.`,
   passedOn: (words: string, name: string) =>
-    `“${words}”: ${name} will hear it from your neighbours.`,
+    `“${words}”. The neighbours will pass it on to ${name}.`,
   waved: (name: string) => `You wave at ${name}.`,
   waveOnItsWay: (name: string) => `You wave. ${name} will see it soon.`,
 };
@@ -105,21 +105,35 @@ const beats = { rock: "blunts", paper: "wraps", scissors: "cut" };
 /** Rock-paper-scissors. */
 export const games = {
   title: <Part>(name: Part) => ["Game with ", name],
-  rules:
-    "Rock beats scissors, scissors beat paper, paper beats rock. Both players choose before either sees the other's choice.",
-  choose: "Your choice",
+  choose: "Your move",
+  play: "Play",
+  playAgain: "Play again",
   waitingFor: (name: string) => `Waiting for ${name}…`,
   hands: { rock: "Rock", paper: "Paper", scissors: "Scissors" },
-  forfeited: (name: string) => `${name} did not open the hand it had sealed. the game is yours.`,
-  drawn: (both: Hand) => `${both} and ${both}: you two think alike.`,
   won: (name: string, mine: Hand, theirs: Hand) =>
-    `your ${mine} ${beats[mine]} the ${theirs} of ${name}. well played; it wants to try again.`,
+    `Your ${mine} ${beats[mine]} ${name}'s ${theirs}.`,
   lost: (name: string, mine: Hand, theirs: Hand) =>
-    `the ${theirs} of ${name} ${beats[theirs]} your ${mine}. it is so proud, let it have this one.`,
-  score: ({ won, lost, drawn }: Score) =>
-    won + lost + drawn === 0
-      ? "No games since your nara started."
-      : `Against all neighbours, since your nara started: ${won} won, ${lost} lost, ${drawn} drawn.`,
+    `${name}'s ${theirs} ${beats[theirs]} your ${mine}.`,
+  drawn: (both: Hand) => `You both chose ${both}.`,
+  forfeited: (name: string) => `${name} never showed its hand, so you win.`,
+  /** Follows the result of a game with a neighbour's nara. */
+  reactions: {
+    won: "It wants a rematch.",
+    lost: "It's so proud. Let it have this one.",
+    drawn: "Great minds think alike.",
+  },
+  score: ({ won, lost, drawn }: Score) => `This visit: ${won} won, ${lost} lost, ${drawn} drawn.`,
+  turns: {
+    "my turn": (name: string) => `${name} has picked a hand. Your turn.`,
+    "their turn": (name: string) => `${name}'s turn.`,
+  },
+  turnNotes: { "my turn": "your turn", "their turn": "their turn" },
+  resultLater: (name: string) => `You'll see who won when ${name}'s back.`,
+  lastGame: (result: string) => `Last game: ${result}`,
+  standing: (name: string, { won, lost }: Score) => {
+    if (won === lost) return `It's ${won}–${lost}.`;
+    return won > lost ? `You lead ${won}–${lost}.` : `${name} leads ${lost}–${won}.`;
+  },
 };
 
 /** The ladder of clout. */

@@ -49,16 +49,6 @@ export const friendship = {
   writeLetter: "Write a letter",
   unread: (count: number) => `${letters(count)} to read`,
   isAsleep: "It is asleep now.",
-  gameNotes: { "my turn": "your turn", "their turn": "their turn", "being revealed": "waiting" },
-  game: {
-    "my turn": (name: string) => `${name} has chosen a hand. It is your turn.`,
-    "their turn": (name: string) =>
-      `Your hand is sealed. Now it is the turn of ${name}. You can close this and come back later.`,
-    "being revealed": (name: string) =>
-      `You have both chosen. You see who has won after the next visit of ${name}.`,
-  },
-  lastGame: (result: string) => `Last game: ${result}`,
-  playAgain: "Play again",
   since: (date: string) => `You have been friends since ${date}.`,
   counts: {
     letter: (mine: number, theirs: number) => `Letters: ${mine} from you, ${theirs} to you.`,

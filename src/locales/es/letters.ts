@@ -1,49 +1,51 @@
 import type * as english from "../en/letters.ts";
+import { dates } from "./common.ts";
+
+const pastDay = (atMs: number, daysAgo: number): string =>
+  daysAgo < 7 ? dates.longWeekday(atMs) : dates.date(atMs);
 
 export const letters: typeof english.letters = {
   title: "Cartas",
-  titleWith: (name) => `Cartas con ${name}`,
-  noFriends: "Las cartas son para los amigos. Van selladas, y esperan hasta que tu amigo vuelva.",
+  noFriends: "Escribe a tus amigos, aunque no estén. Nadie más puede leer las cartas.",
   invite: "Invitar a un amigo",
   writeFirst: "Escribe la primera carta",
-  notOpened: "aún sin abrir",
-  noLetters: (name) => `Tú y ${name} son amigos. ¡Escribe la primera carta!`,
-  elsewhere: {
-    awake: (name) => `${name} vive en otra aldea y ahora está despierto.`,
-    asleep: (name) => `${name} vive en otra aldea y ahora está dormido.`,
-    unknown: (name) => `${name} vive en otra aldea.`,
-  },
-  notAFriend: (name) => `${name} no está entre tus amigos. Solo los amigos pueden escribirse.`,
-  visit: (name) => `Visitar a ${name}`,
+  unopened: (count) => (count === 1 ? "Una carta sin abrir" : `${count} cartas sin abrir`),
   unread: (count) => (count === 1 ? "1 carta sin leer" : `${count} cartas sin leer`),
   from: (name, count) => `${count === 1 ? "Una carta" : `${count} cartas`} de ${name}`,
   sealed: "sellada, solo tú puedes leerla",
   open: "Abrir",
+  conversation: "Conversación",
+  presence: {
+    awake: "despierto",
+    asleep: "durmiendo",
+    asleepSince: (atMs, daysAgo) => {
+      const time = `${new Date(atMs).getHours() === 1 ? "la" : "las"} ${dates.time(atMs)}`;
+      return `duerme desde ${[time, "ayer"][daysAgo] ?? `el ${pastDay(atMs, daysAgo)}`}`;
+    },
+    elsewhere: "en otra aldea",
+  },
+  notAFriend: (name) => `Podrás escribirle a ${name} cuando sean amigos.`,
+  noLetters: (name) => `¡Saluda! Solo ${name} y tú pueden leer estas cartas.`,
+  showEarlier: "Ver cartas anteriores",
+  day: (atMs, daysAgo) =>
+    ["Hoy", "Ayer"][daysAgo] ??
+    pastDay(atMs, daysAgo).replace(/^./, (first) => first.toUpperCase()),
   you: "Tú",
-  showEarlier: "Mostrar cartas anteriores",
+  tapToOpen: (count) => (count === 1 ? "Toca para abrir" : `Toca para abrir ${count} cartas`),
   field: "Tu carta",
   placeholder: (name) => `Hola, ${name}:`,
-  onlyFor: (name) => `Va sellada. Solo ${name} puede leerla.`,
-  send: "Enviar carta",
-  states: {
-    pending: "Espera aquí",
-    sent: "En la oficina de correos",
-    delivered: "Entregada",
-    full: "Sin enviar: el buzón está lleno",
-    "no-mailbox": "Espera aquí",
-    rejected: "Rechazada",
+  remaining: (count) => (count === 1 ? "Queda 1 carácter" : `Quedan ${count} caracteres`),
+  send: "Enviar",
+  sendLetter: "Enviar carta",
+  status: {
+    pending: () => "Enviando…",
+    offline: () => "Esperando conexión",
+    sent: (name) => `Enviada. Llegará cuando vuelva ${name}.`,
+    delivered: () => "Entregada",
+    "no-mailbox": (name) => `Llegará cuando ${name} y tú estén en línea a la vez.`,
+    full: (name) => `Aún sin enviar: ${name} tiene el buzón lleno. Tu nara seguirá intentándolo.`,
+    rejected: (name) => `No entregada: ${name} no acepta tus cartas.`,
   },
-  next: {
-    pending: () =>
-      "Tu nara la lleva a la oficina de correos en cuanto pueda, mientras esta página esté abierta.",
-    sent: (name) => `Allí espera a ${name}. Puedes cerrar esta página.`,
-    full: () => "Tu carta se guarda aquí, y tu nara lo vuelve a intentar.",
-    "no-mailbox": (name) =>
-      `${name} no tiene buzón en este servidor. La carta solo llega mientras ambos estén aquí.`,
-    rejected: (name) => `${name} no acepta cartas tuyas ahora. Tu carta se guarda aquí.`,
-  },
-  noPostOffice: (name) =>
-    `Aquí no hay oficina de correos. Una carta solo llega mientras tú y ${name} estén en línea.`,
 };
 
 export const friendNews: typeof english.friendNews = {

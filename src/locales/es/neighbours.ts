@@ -78,34 +78,47 @@ export const life: typeof english.life = {
 export const deedResults: typeof english.deedResults = {
   whispered: (words, name) => `«${words}», le susurras a ${name}.`,
   notRemembered: (words, name) =>
-    `«${words}», le susurras a ${name}. Te ha oído, pero olvida pronto estas bromas.`,
+    `«${words}», le susurras a ${name}. Por un oído le entra y por el otro le sale.`,
   called: (words, name) => `«${words}», le gritas a ${name}.`,
-  passedOn: (words, name) => `«${words}»: ${name} se enterará por tus vecinos.`,
+  passedOn: (words, name) => `«${words}». Los vecinos se lo contarán a ${name}.`,
   waved: (name) => `Saludas a ${name}.`,
   waveOnItsWay: (name) => `Saludas. ${name} lo verá pronto.`,
 };
 
 const hand = { rock: "piedra", paper: "papel", scissors: "tijera" };
-const theHand = { rock: "la piedra", paper: "el papel", scissors: "la tijera" };
+const theHand = { rock: "La piedra", paper: "El papel", scissors: "La tijera" };
 const beats = { rock: "aplasta", paper: "envuelve", scissors: "corta" };
 
 export const games: typeof english.games = {
   title: (name) => ["Partida con ", name],
-  rules:
-    "La piedra gana a la tijera, la tijera al papel y el papel a la piedra. Los dos eligen antes de ver la elección del otro.",
-  choose: "Tu elección",
+  choose: "Tu jugada",
+  play: "Jugar",
+  playAgain: "Jugar otra vez",
   waitingFor: (name) => `Esperando a ${name}…`,
   hands: { rock: "Piedra", paper: "Papel", scissors: "Tijera" },
-  forfeited: (name) => `${name} no abrió la mano que había sellado. la partida es tuya.`,
-  drawn: (both) => `${hand[both]} y ${hand[both]}: piensa igual que tú.`,
   won: (name, mine, theirs) =>
-    `tu ${hand[mine]} ${beats[mine]} ${theHand[theirs]} de ${name}. bien jugado; quiere la revancha.`,
-  lost: (name, mine, theirs) =>
-    `${theHand[theirs]} de ${name} ${beats[theirs]} tu ${hand[mine]}. está tan orgulloso, déjale esta.`,
+    `Tu ${hand[mine]} ${beats[mine]} ${theHand[theirs].toLowerCase()} de ${name}.`,
+  lost: (name, mine, theirs) => `${theHand[theirs]} de ${name} ${beats[theirs]} tu ${hand[mine]}.`,
+  drawn: (both) => `Los dos sacaron ${hand[both]}.`,
+  forfeited: (name) => `${name} no enseñó su jugada, así que ganas tú.`,
+  reactions: {
+    won: "Quiere la revancha.",
+    lost: "Está orgullosísimo. Déjalo disfrutar.",
+    drawn: "Tal para cual.",
+  },
   score: ({ won, lost, drawn }) =>
-    won + lost + drawn === 0
-      ? "No hay partidas desde que tu nara despertó."
-      : `Contra todos los vecinos, desde que tu nara despertó: ganó ${won}, perdió ${lost}, empató ${drawn}.`,
+    `En esta visita: ganaste ${won}, perdiste ${lost} y empataste ${drawn}.`,
+  turns: {
+    "my turn": (name) => `${name} ya eligió. Te toca.`,
+    "their turn": (name) => `Le toca a ${name}.`,
+  },
+  turnNotes: { "my turn": "te toca", "their turn": "le toca" },
+  resultLater: (name) => `Sabrás quién ganó cuando vuelva ${name}.`,
+  lastGame: (result) => `Última partida: ${result}`,
+  standing: (name, { won, lost }) => {
+    if (won === lost) return `Van ${won}–${lost}.`;
+    return won > lost ? `Vas ganando ${won}–${lost}.` : `${name} va ganando ${lost}–${won}.`;
+  },
 };
 
 export const clout: typeof english.clout = {

@@ -44,16 +44,6 @@ export const friendship: typeof english.friendship = {
   writeLetter: "Escribir una carta",
   unread: (count) => (count === 1 ? "una carta por leer" : `${count} cartas por leer`),
   isAsleep: "Ahora está dormido.",
-  gameNotes: { "my turn": "te toca", "their turn": "le toca", "being revealed": "esperando" },
-  game: {
-    "my turn": (name) => `${name} ya eligió. Te toca a ti.`,
-    "their turn": (name) =>
-      `Tu jugada está sellada. Ahora le toca a ${name}. Puedes cerrar esto y volver más tarde.`,
-    "being revealed": (name) =>
-      `Los dos eligieron. Verás quién ganó cuando ${name} vuelva y muestre su jugada.`,
-  },
-  lastGame: (result) => `Última partida: ${result}`,
-  playAgain: "Jugar otra vez",
   since: (date) => `Son amigos desde el ${date}.`,
   counts: {
     letter: (mine, theirs) => `Cartas: ${mine} de tu parte, ${theirs} para ti.`,

@@ -32,9 +32,12 @@ export type {
   VoterView,
 } from "../services/checkpoints/checkpoints-view.ts";
 export type {
+  ConversationEntry,
+  ConversationView,
   FriendGame,
   FriendsView,
   FriendView,
+  GameEntry,
   InvitationView,
   MailState,
   MomentView,

@@ -23,7 +23,6 @@ import {
   messages,
   sequenceFloors,
 } from "./conversations.ts";
-import { findMove } from "./games.ts";
 import { maxFriends, maxRequests } from "./limits.ts";
 import type { Mail } from "./mail.ts";
 
@@ -51,7 +50,7 @@ export function applyMail(mail: Mail, context: MailContext): boolean {
   }
   if (!findFriend(userData, from.key) && !redeemInvitation(mail, context)) return false;
   transaction.set(profiles, from.key, from);
-  const { byId, theirs } = conversations.with(from.key);
+  const { byId } = conversations.with(from.key);
   if (content.type === "receipt") {
     for (const delivered of content.ids.filter((messageId) => byId.get(messageId)?.isMine))
       transaction.set(messageStates, messageRecordId(from.key, delivered), "delivered");
@@ -59,12 +58,10 @@ export function applyMail(mail: Mail, context: MailContext): boolean {
       transaction.set(sequenceFloors, from.key, sequence);
     return false;
   }
-  // A player cannot change a move by sending another one.
-  if (byId.has(id) || ("game" in content && findMove(theirs[content.type], content.game)))
-    return true;
+  if (byId.has(id)) return true;
   const message = { sequence, atMs: Math.min(mail.atMs, receivedAtMs), isMine: false, content };
   transaction.set(messages, messageRecordId(from.key, id), message);
-  if (content.type === "answer") revealHand(mail, content.game, context);
+  if (content.type === "move" && content.game) finishLegacyGame(mail, content.game, context);
   return true;
 }
 
@@ -87,12 +84,14 @@ function redeemInvitation({ from, secret }: Mail, context: MailContext): boolean
   return true;
 }
 
-function revealHand({ from, sequence }: Mail, game: string, context: MailContext): void {
+/** A challenge of version 0.2 did not carry its hand, so the hand is sent when the friend has moved. */
+function finishLegacyGame({ from, sequence }: Mail, game: string, context: MailContext): void {
   const { conversations, transaction, receivedAtMs: atMs } = context;
-  const hidden = conversations.with(from.key).byId.get(game)?.hidden;
+  const { byId } = conversations.with(from.key);
+  const hidden = byId.get(game)?.hidden;
   if (hidden === undefined) return;
   // The id is deterministic, so two devices that receive the same answer create the same message.
   const id = sha256Hex(`reveal ${hidden.nonce}`).slice(0, 32);
-  const content = { type: "reveal", game, ...hidden } as const;
-  conversations.append(transaction, from.key, { id, atMs, content }, sequence);
+  const content = { type: "move", game, hand: hidden.hand } as const;
+  if (!byId.has(id)) conversations.append(transaction, from.key, { id, atMs, content }, sequence);
 }

@@ -20,7 +20,7 @@ export const messageSchema = v.object({
   atMs: timeSchema,
   isMine: v.boolean(),
   content: contentSchema,
-  /** The hand behind my challenge. It is not sent until the friend has answered. */
+  /** Only in my challenges of version 0.2: the hand, which the friend has not been sent. */
   hidden: v.optional(v.object({ hand: v.picklist(hands), nonce: tokenSchema })),
 });
 export type FriendMessage = v.InferOutput<typeof messageSchema> & { readonly id: string };
@@ -171,8 +171,8 @@ function insertSorted(list: FriendMessage[], message: FriendMessage): void {
 
 const emptyConversation = (revision: number): Conversation => ({
   all: [],
-  mine: { accept: [], wave: [], tease: [], letter: [], challenge: [], answer: [], reveal: [] },
-  theirs: { accept: [], wave: [], tease: [], letter: [], challenge: [], answer: [], reveal: [] },
+  mine: { accept: [], wave: [], tease: [], letter: [], move: [] },
+  theirs: { accept: [], wave: [], tease: [], letter: [], move: [] },
   byId: new Map(),
   undelivered: new Set(),
   unread: new Set(),

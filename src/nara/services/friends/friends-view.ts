@@ -14,12 +14,13 @@ import {
 } from "./contacts.ts";
 import {
   type Conversations,
+  compareMessages,
   type FriendMessage,
   latestOf,
   type MailState,
 } from "./conversations.ts";
 import type { FarFriend, FarFriends } from "./far-friends.ts";
-import { type FriendGame, gamesIn } from "./games.ts";
+import { type FriendGame, findCurrentGame, type GameRecord, listGames, noScore } from "./games.ts";
 import { codeOf, type Invitation } from "./invitation.ts";
 import type { NaraCard } from "./mail.ts";
 import type { Mailbox, PostOfficeState } from "./mailbox.ts";
@@ -39,6 +40,24 @@ export interface MomentView {
   readonly text: string;
 }
 
+/** A game, at the position of its last move. */
+export interface GameEntry {
+  readonly type: "game";
+  readonly id: string;
+  readonly atMs: number;
+  readonly game: FriendGame;
+  /** After this game. */
+  readonly score: Score;
+}
+
+export type ConversationEntry = MomentView | GameEntry;
+
+export interface ConversationView {
+  /** Letters and games, oldest first. */
+  readonly entries: readonly ConversationEntry[];
+  readonly hasEarlier: boolean;
+}
+
 export interface FriendView extends NaraCard {
   readonly sinceMs: number;
   /** `invited`: this nara has accepted, and has not heard from the friend yet. `refused`: the friend takes no mail from it. */
@@ -52,7 +71,7 @@ export interface FriendView extends NaraCard {
   readonly lastLetter: MomentView | null;
   /** The state of the latest message that this nara has sent, of any type. */
   readonly lastSentState: MailState | undefined;
-  /** The game in which it is my turn, or else the latest one. */
+  /** The game in which it is my turn, or else the friend's, or else the latest one. */
   readonly game: FriendGame | null;
   /** The latest game that is over. */
   readonly lastResult: Extract<FriendGame, { is: "over" }> | null;
@@ -111,9 +130,41 @@ export function momentOf(
   const moment = { id, key, type: content.type, atMs, isMine, state };
   if (content.type === "letter") return { ...moment, text: content.text };
   if (content.type === "tease") return { ...moment, text: jokeKeyOfReason("random", id) ?? "" };
-  if (content.type === "challenge") return { ...moment, text: id };
-  return { ...moment, text: "game" in content ? content.game : "" };
+  return { ...moment, text: content.type === "move" ? (content.game ?? id) : "" };
 }
+
+/** The last `count` letters and games, extended back to the first unread letter. */
+export function conversationView(
+  conversations: Conversations,
+  key: string,
+  count: number,
+): ConversationView {
+  const conversation = conversations.with(key);
+  const { all, unread } = conversation;
+  const games = new Map(listGames(conversation).map((record) => [record.lastMove, record]));
+  const isLetter = ({ content }: FriendMessage): boolean => content.type === "letter";
+  const [firstUnread] = [...unread].filter(isLetter).sort(compareMessages);
+  const entries: ConversationEntry[] = [];
+  // Walks back from the end, so that the cost does not depend on the number of earlier letters.
+  const earlier = all.findLast((message) => {
+    const record = games.get(message);
+    if (record === undefined && !isLetter(message)) return false;
+    const isBeforeUnread = firstUnread === undefined || compareMessages(message, firstUnread) < 0;
+    if (entries.length >= count && isBeforeUnread) return true;
+    entries.push(record ? gameEntry(record) : momentOf(conversations, key, message));
+    return false;
+  });
+  return { entries: entries.reverse(), hasEarlier: earlier !== undefined };
+}
+
+/** Has the id of its last move, so that a page treats each new state of a game as a new entry. */
+const gameEntry = ({ game, lastMove, score }: GameRecord): GameEntry => ({
+  type: "game",
+  id: lastMove.id,
+  atMs: game.atMs,
+  game,
+  score: { ...score },
+});
 
 export const invitationView = (invitation: Invitation): InvitationView => ({
   code: codeOf(invitation),
@@ -137,9 +188,8 @@ function friendView({ card, sinceMs, secret }: Friend, sources: ViewSources): Fr
     mine: mine[type].length,
     theirs: theirs[type].length,
   });
-  const games = gamesIn(conversation, card.key);
-  const ended = (...outcomes: readonly string[]): number =>
-    games.filter((game) => game.is === "over" && outcomes.includes(game.outcome)).length;
+  const games = listGames(conversation);
+  const lastResult = games.map(({ game }) => game).findLast((game) => game.is === "over");
   const [lastLetter] = latestOf([mine.letter, theirs.letter], 1);
   const [lastSent] = latestOf(Object.values(mine), 1);
   const lastSentState = lastSent && conversations.stateOf(card.key, lastSent);
@@ -154,9 +204,9 @@ function friendView({ card, sinceMs, secret }: Friend, sources: ViewSources): Fr
     isMuted: isMuted(userData, card.key),
     unreadLetters: [...unread].filter(({ content }) => content.type === "letter").length,
     lastLetter: lastLetter === undefined ? null : momentOf(conversations, card.key, lastLetter),
-    game: games.find(({ is }) => is === "my turn") ?? games.at(-1) ?? null,
-    lastResult: games.findLast((game) => game.is === "over") ?? null,
-    score: { won: ended("won", "forfeited"), lost: ended("lost"), drawn: ended("drawn") },
+    game: findCurrentGame(games) ?? null,
+    lastResult: lastResult ? { ...lastResult } : null,
+    score: { ...(games.at(-1)?.score ?? noScore) },
     counts: { letter: count("letter"), wave: count("wave"), tease: count("tease") },
     revision,
   };

@@ -13,7 +13,6 @@ import { cleanText, excessCharacters, isBlank } from "../../codec/written-text.t
 import { type ServiceContext, service } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
 import type { Transaction } from "../../user-data/user-data.ts";
-import { sealOf } from "../rock-paper-scissors/rules.ts";
 import type { SyncService } from "../user-data/sync.ts";
 import { befriendingCommands } from "./befriending.ts";
 import {
@@ -27,20 +26,18 @@ import {
 } from "./contacts.ts";
 import {
   type Conversations,
-  type FriendMessage,
   indexConversations,
-  latestOf,
   messageRecordId,
   messageStates,
   messages,
   sequenceFloors,
 } from "./conversations.ts";
 import { followFarFriends } from "./far-friends.ts";
-import { friendsView, momentOf } from "./friends-view.ts";
-import { gamesIn } from "./games.ts";
+import { conversationView, friendsView, momentOf } from "./friends-view.ts";
+import { findCurrentGame, listGames } from "./games.ts";
 import { createInbox } from "./inbox.ts";
 import { letterLimit, maxMuted } from "./limits.ts";
-import { directMail, type NaraCard, newToken } from "./mail.ts";
+import { directMail, type MessageContent, type NaraCard, newToken } from "./mail.ts";
 import { createMailbox } from "./mailbox.ts";
 import { createOutbox } from "./outbox.ts";
 
@@ -150,14 +147,9 @@ function conversationCommands(nara: ServiceContext, conversations: Conversations
   const { userData } = nara;
   const texts = () => nara.texts().friends;
 
-  const send = (
-    transaction: Transaction,
-    key: string,
-    draft: Pick<FriendMessage, "content" | "hidden">,
-    id = newToken(nara.random),
-  ) => {
-    const atMs = msOf(nara.clock.nowNs());
-    const message = conversations.append(transaction, key, { ...draft, id, atMs });
+  const send = (transaction: Transaction, key: string, content: MessageContent) => {
+    const [id, atMs] = [newToken(nara.random), msOf(nara.clock.nowNs())];
+    const message = conversations.append(transaction, key, { id, atMs, content });
     return accept(momentOf(conversations, key, message));
   };
 
@@ -166,34 +158,28 @@ function conversationCommands(nara: ServiceContext, conversations: Conversations
     const excess = excessCharacters(text, letterLimit);
     if (isBlank(text)) return refuse(texts().emptyLetter);
     if (excess > 0) return refuse(texts().longLetter(letterLimit.characters, excess));
-    return send(transaction, key, { content: { type: "letter", text } });
+    return send(transaction, key, { type: "letter", text });
   };
 
   const greet = (transaction: Transaction, key: string, type: "wave" | "tease") => {
     const { mine, undelivered } = conversations.with(key);
     const last = mine[type].at(-1);
     if (last !== undefined && undelivered.has(last)) return refuse(texts().stillOnItsWay);
-    return send(transaction, key, { content: { type } });
+    return send(transaction, key, { type });
   };
 
   const play = (transaction: Transaction, key: string, hand: Hand) => {
-    const games = gamesIn(conversations.with(key), key);
-    const open = games.find(({ is }) => is === "my turn");
-    if (open) return send(transaction, key, { content: { type: "answer", game: open.id, hand } });
-    if (games.some(({ is }) => is === "their turn")) return refuse(texts().theirTurn);
-    const [game, hidden] = [newToken(nara.random), { hand, nonce: newToken(nara.random) }];
-    const seal = sealOf(nara.me.publicKey, { game, ...hidden });
-    return send(transaction, key, { content: { type: "challenge", seal }, hidden }, game);
+    const game = findCurrentGame(listGames(conversations.with(key)));
+    if (game?.is === "their turn") return refuse(texts().theirTurn);
+    const reply = game?.is === "my turn" && { game: game.id };
+    return send(transaction, key, { type: "move", hand, ...reply });
   };
 
   const historyWith = (_: Transaction, key: string) =>
     accept(conversations.with(key).all.map((message) => momentOf(conversations, key, message)));
 
-  const latestLetters = (_: Transaction, key: string, count: number) => {
-    const { mine, theirs } = conversations.with(key);
-    const latest = latestOf([mine.letter, theirs.letter], count);
-    return accept(latest.map((message) => momentOf(conversations, key, message)));
-  };
+  const conversationWith = (_: Transaction, key: string, count: number) =>
+    accept(conversationView(conversations, key, count));
 
   const markRead = (transaction: Transaction, key: string, what: "letters" | "others") => {
     for (const { id, content } of conversations.with(key).unread)
@@ -245,14 +231,14 @@ function conversationCommands(nara: ServiceContext, conversations: Conversations
       takes: [keySchema, v.picklist(["wave", "tease"])],
       ...withFriend(greet),
     }),
-    /** Answers the friend's challenge, or else starts a game. */
+    /** Finishes the game that the friend has opened, or else opens one. */
     playWithFriend: command({ takes: [keySchema, v.picklist(hands)], ...withFriend(play) }),
     /** All messages, oldest first. */
     historyWith: command({ takes: [keySchema], ...withFriend(historyWith) }),
-    /** The given number of letters from the end of the conversation, oldest first. */
-    latestLetters: command({
+    /** The given number of letters and games from the end, and more if an earlier letter is unread. */
+    conversationWith: command({
       takes: [keySchema, v.pipe(v.number(), v.integer(), v.minValue(1))],
-      ...withFriend(latestLetters),
+      ...withFriend(conversationWith),
     }),
     markRead: command({
       takes: [keySchema, v.picklist(["letters", "others"])],

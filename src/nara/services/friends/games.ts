@@ -1,51 +1,71 @@
 /**
- * Rock-paper-scissors between two people, which can take days. The challenger sends a sealed hand, and the friend
- * answers with an open one. Then the challenger's nara reveals its own. Games follow from the history alone.
+ * Rock-paper-scissors between two friends, which can take days. A game is one move from each, and is
+ * derived from the conversation alone. Friends trust each other, so a move carries its hand openly.
+ * The view withholds the friend's hand until the user has chosen one.
  */
 import { compareHands, type Hand } from "../../base/hands.ts";
-import type { GameResult } from "../rock-paper-scissors/games-view.ts";
-import { unseal } from "../rock-paper-scissors/rules.ts";
+import type { Score } from "../rock-paper-scissors/games-view.ts";
 import { type Conversation, compareMessages, type FriendMessage } from "./conversations.ts";
 
 export type FriendGame = { readonly id: string; readonly atMs: number } & (
   | { readonly is: "my turn" }
-  | { readonly is: "their turn" | "being revealed"; readonly mine: Hand }
-  | ({ readonly is: "over" } & Omit<GameResult, "name">)
+  | { readonly is: "their turn"; readonly mine: Hand }
+  | {
+      readonly is: "over";
+      readonly mine: Hand;
+      readonly theirs: Hand;
+      readonly outcome: keyof Score;
+    }
 );
 
-/** Oldest first. */
-export const gamesIn = (conversation: Conversation, friendKey: string): readonly FriendGame[] =>
-  [...conversation.mine.challenge, ...conversation.theirs.challenge]
-    .sort(compareMessages)
-    .flatMap((challenge) => gameBegunBy(challenge, conversation, friendKey) ?? []);
+export interface GameRecord {
+  readonly game: FriendGame;
+  /** The move that put the game into its present state. */
+  readonly lastMove: FriendMessage;
+  /** Includes this game and all before it. */
+  readonly score: Score;
+}
 
-/** The first of these moves that belongs to the game. */
-export const findMove = (moves: readonly FriendMessage[], game: string) =>
-  moves.find(
-    (move): move is FriendMessage & { content: { game: string; hand: Hand } } =>
-      "game" in move.content && move.content.game === game,
-  );
+interface Hands {
+  mine?: Hand | undefined;
+  theirs?: Hand | undefined;
+}
 
-function gameBegunBy(
-  challenge: FriendMessage,
-  conversation: Conversation,
-  friendKey: string,
-): FriendGame | undefined {
-  const { id, content, hidden, isMine } = challenge;
-  if (content.type !== "challenge") return undefined;
-  const answer = findMove(conversation[isMine ? "theirs" : "mine"].answer, id);
-  const over = (atMs: number, mine: Hand, theirs: Hand | undefined): FriendGame => {
-    const outcome = theirs === undefined ? "forfeited" : compareHands(mine, theirs);
-    return { id, atMs, is: "over", mine, theirs, outcome };
-  };
-  if (hidden !== undefined) {
-    return answer === undefined
-      ? { id, atMs: challenge.atMs, is: "their turn", mine: hidden.hand }
-      : over(answer.atMs, hidden.hand, answer.content.hand);
+export const noScore: Score = { won: 0, lost: 0, drawn: 0 };
+
+/** In the order of their last moves. */
+export function listGames({ mine, theirs }: Conversation): readonly GameRecord[] {
+  const games = new Map<string, Hands & { lastMove: FriendMessage }>();
+  for (const move of [...mine.move, ...theirs.move].sort(compareMessages)) {
+    if (move.content.type !== "move") continue;
+    const { game: id = move.id, hand = move.hidden?.hand } = move.content;
+    const side = move.isMine ? "mine" : "theirs";
+    const earlier = games.get(id);
+    // Two devices of one user can both move while offline. The first move counts, for both friends.
+    if (earlier?.[side] !== undefined) continue;
+    games.delete(id);
+    games.set(id, { ...earlier, [side]: hand, lastMove: move });
   }
-  if (answer === undefined) return { id, atMs: challenge.atMs, is: "my turn" };
-  const reveal = findMove(conversation.theirs.reveal, id);
-  return reveal?.content.type === "reveal"
-    ? over(reveal.atMs, answer.content.hand, unseal(friendKey, content.seal, reveal.content))
-    : { id, atMs: answer.atMs, is: "being revealed", mine: answer.content.hand };
+  let score = noScore;
+  return [...games].map(([id, { lastMove, ...hands }]) => {
+    const game = toGame(id, lastMove.atMs, hands);
+    if (game.is === "over") score = { ...score, [game.outcome]: score[game.outcome] + 1 };
+    return { game, lastMove, score };
+  });
+}
+
+/** The game that waits for the user, or else one that waits for the friend, or else the latest. */
+export function findCurrentGame(records: readonly GameRecord[]): FriendGame | undefined {
+  const games = records.map(({ game }) => game);
+  return (
+    games.find(({ is }) => is === "my turn") ??
+    games.find(({ is }) => is === "their turn") ??
+    games.at(-1)
+  );
+}
+
+function toGame(id: string, atMs: number, { mine, theirs }: Hands): FriendGame {
+  if (mine === undefined) return { id, atMs, is: "my turn" };
+  if (theirs === undefined) return { id, atMs, is: "their turn", mine };
+  return { id, atMs, is: "over", mine, theirs, outcome: compareHands(mine, theirs) };
 }

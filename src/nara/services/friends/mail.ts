@@ -20,7 +20,6 @@ export const maxSequence = Number.MAX_SAFE_INTEGER;
 export const sequenceSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const colour = v.pipe(v.string(), v.regex(/^(#[0-9A-F]{6})?$/));
 const trait = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
-const hand = v.picklist(hands);
 
 /** All that is needed to show a nara while it sleeps. */
 export const cardSchema = v.object({
@@ -33,13 +32,26 @@ export const cardSchema = v.object({
 });
 export type NaraCard = v.InferOutput<typeof cardSchema>;
 
-/** What stays in the history of two friends. The id of a challenge is the id of its game. */
+const moveSchema = v.object({
+  type: v.literal("move"),
+  /** The id of the opening move. Absent in the opening move itself. */
+  game: v.optional(tokenSchema),
+  /** Absent only in a challenge of version 0.2, whose hand follows in a second move. */
+  hand: v.optional(v.picklist(hands)),
+});
+
+/** Version 0.2 played with commit-and-reveal. Its three messages, stored or in flight, are read as moves. */
+const legacyMoveSchema = v.pipe(
+  v.object({ ...moveSchema.entries, type: v.picklist(["challenge", "answer", "reveal"]) }),
+  v.transform((move): v.InferOutput<typeof moveSchema> => ({ ...move, type: "move" })),
+);
+
+/** What stays in the history of two friends. */
 export const contentSchema = v.variant("type", [
   v.object({ type: v.picklist(["accept", "wave", "tease"]) }),
   v.object({ type: v.literal("letter"), text: v.string() }),
-  v.object({ type: v.literal("challenge"), seal: v.pipe(v.string(), v.length(64)) }),
-  v.object({ type: v.literal("answer"), game: tokenSchema, hand }),
-  v.object({ type: v.literal("reveal"), game: tokenSchema, hand, nonce: tokenSchema }),
+  moveSchema,
+  legacyMoveSchema,
 ]);
 export type MessageContent = v.InferOutput<typeof contentSchema>;
 
@@ -72,9 +84,7 @@ export function parseMail(json: string): Mail | undefined {
 export const noticeOf: Partial<Record<Mail["content"]["type"], Notice>> = {
   letter: "letter",
   accept: "accepted",
-  challenge: "move",
-  answer: "move",
-  reveal: "move",
+  move: "move",
 };
 
 const directOptions = {

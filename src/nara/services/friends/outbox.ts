@@ -77,7 +77,7 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps): MailOutbox
     content,
   });
 
-  /** Picks the fields one by one, because a stored challenge also contains the hidden hand. */
+  /** Picks the fields one by one, because a stored message also has local ones. */
   const seal = (toKey: string, { id, atMs, sequence, content }: Outgoing, secret?: string) => {
     const mail = { id, atMs, sequence, content, secret: secret ?? "", from: deps.myCard() };
     return nara.airmail.seal(toKey, JSON.stringify(mail));

@@ -4,23 +4,24 @@ import { gameResult } from "./game-result.ts";
 
 test("the result says what the winning hand does", () => {
   const won = { name: "bob", mine: "rock", theirs: "scissors", outcome: "won" } as const;
-  expect(gameResult(gameTexts, won)).toContain("your rock blunts the scissors of bob");
+  expect(gameResult(gameTexts, won)).toContain("Your rock blunts bob's scissors.");
   const lost = { ...won, mine: "rock", theirs: "paper", outcome: "lost" } as const;
-  expect(gameResult(gameTexts, lost)).toContain("the paper of bob wraps your rock");
+  expect(gameResult(gameTexts, lost)).toContain("bob's paper wraps your rock.");
   const drawn = { ...won, theirs: "rock", outcome: "drawn" } as const;
-  expect(gameResult(gameTexts, drawn)).toBe("rock and rock: you two think alike.");
+  expect(gameResult(gameTexts, drawn)).toBe("You both chose rock. Great minds think alike.");
 });
 
 test("a neighbour that does not show its hand loses", () => {
   const played = { name: "bob", mine: "rock", theirs: undefined, outcome: "forfeited" } as const;
-  expect(gameResult(gameTexts, played)).toBe(
-    "bob did not open the hand it had sealed. the game is yours.",
-  );
+  expect(gameResult(gameTexts, played)).toBe("bob never showed its hand, so you win.");
 });
 
-test("the score counts games since the start", () => {
-  expect(gameTexts.score({ won: 0, lost: 0, drawn: 0 })).toBe("No games since your nara started.");
-  expect(gameTexts.score({ won: 2, lost: 1, drawn: 0 })).toBe(
-    "Against all neighbours, since your nara started: 2 won, 1 lost, 0 drawn.",
-  );
+test("the standing between friends names the leader first", () => {
+  const standing = (won: number, lost: number) =>
+    gameTexts.standing("Ben", { won, lost, drawn: 1 });
+  expect([standing(3, 2), standing(2, 3), standing(1, 1)]).toEqual([
+    "You lead 3–2.",
+    "Ben leads 3–2.",
+    "It's 1–1.",
+  ]);
 });

@@ -31,10 +31,22 @@ export const gameWith = (name: string, mine: Hand, theirs: Hand | undefined): Ga
   outcome: theirs ? compareHands(mine, theirs) : "forfeited",
 });
 
+/** The result of a game with a neighbour's nara, and how that nara takes it. */
 export function gameResult(
   texts: Catalogue["games"],
   { name, mine, theirs, outcome }: GameResult,
 ): string {
   if (theirs === undefined || outcome === "forfeited") return texts.forfeited(name);
+  return `${describeHands(texts, name, mine, theirs)} ${texts.reactions[outcome]}`;
+}
+
+/** "Your paper wraps Ben's rock." */
+export function describeHands(
+  texts: Catalogue["games"],
+  name: string,
+  mine: Hand,
+  theirs: Hand,
+): string {
+  const outcome = compareHands(mine, theirs);
   return outcome === "drawn" ? texts.drawn(mine) : texts[outcome](name, mine, theirs);
 }

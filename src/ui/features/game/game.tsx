@@ -13,7 +13,7 @@ import { Creature } from "../../components/creature/creature.tsx";
 import { Dialog } from "../../components/dialog.tsx";
 import { MailTrouble, markOthersRead } from "../../components/friend-mail.tsx";
 import { FriendOrNaraName, NamesIn, NaraName } from "../../components/nara-name.tsx";
-import { gameResult } from "./game-result.ts";
+import { describeHands, gameResult } from "./game-result.ts";
 import "./game.css";
 
 export const Game = (props: { readonly subject: string }) => {
@@ -27,7 +27,6 @@ export const Game = (props: { readonly subject: string }) => {
       class="game"
       title={texts.title(<FriendOrNaraName name={name()} friend={friend()} />)}
     >
-      <p class="story-line">{texts.rules}</p>
       <Show when={friend()} fallback={<WithNeighbour name={props.subject} />}>
         {(friend) => <WithFriend friend={friend()} />}
       </Show>
@@ -63,39 +62,48 @@ const WithNeighbour = (props: { readonly name: string }) => {
           texts.choose
         )}
       </Hands>
-      <p class="help game-score">{texts.score(client.view.games)}</p>
+      <Show when={client.view.games.won + client.view.games.lost + client.view.games.drawn > 0}>
+        <p class="help game-score">{texts.score(client.view.games)}</p>
+      </Show>
     </>
   );
 };
 
 const WithFriend = (props: { readonly friend: FriendView }) => {
   const { client } = usePage();
-  const games = useTexts("games");
-  const texts = useTexts("friendship");
+  const texts = useTexts("games");
   const answer = createAnswer();
   markOthersRead(() => props.friend);
   const name = (): string => props.friend.name;
   const state = () => props.friend.game?.is;
-  const isWaiting = (): boolean => state() === "their turn" || state() === "being revealed";
   const mine = (): Hand | undefined => {
     const { game } = props.friend;
     return game === null || game.is === "my turn" ? undefined : game.mine;
   };
-  const lastResult = (): GameResult | undefined => {
-    const result = props.friend.lastResult;
-    return result === null ? undefined : { ...result, name: name() };
+  const result = (): GameResult | undefined => {
+    const { game } = props.friend;
+    return game?.is === "over" ? { ...game, name: name() } : undefined;
   };
-  const resultInWords = (): string => {
-    const result = lastResult();
-    return result === undefined ? "" : gameResult(games, result);
+  const lastResultText = (): string => {
+    const { lastResult, score } = props.friend;
+    if (lastResult === null) return "";
+    const { mine, theirs } = lastResult;
+    return `${describeHands(texts, name(), mine, theirs)} ${texts.standing(name(), score)}`;
   };
-  const stateInWords = (): string => {
+  const stateText = (): string => {
     const is = state();
-    return is === undefined || is === "over" ? resultInWords() : texts.game[is](name());
+    if (is === undefined || is === "over") return lastResultText();
+    const turn = texts.turns[is](name());
+    const isAsleep = is === "their turn" && !isAwake();
+    return isAsleep ? `${turn} ${texts.resultLater(name())}` : turn;
   };
+  const isAwake = (): boolean =>
+    client.view.neighbours.some(
+      ({ publicKey, online }) => publicKey === props.friend.key && online === "ONLINE",
+    );
   const legend = (): string => {
-    if (isWaiting()) return games.waitingFor(name());
-    return state() === "over" ? texts.playAgain : games.choose;
+    if (state() === "their turn") return texts.waitingFor(name());
+    return state() === "over" ? texts.playAgain : texts.choose;
   };
   const play = (hand: Hand) =>
     answer.waitFor(client.ask("playWithFriend", [props.friend.key, hand]));
@@ -105,24 +113,21 @@ const WithFriend = (props: { readonly friend: FriendView }) => {
       <Table
         name={name()}
         mine={mine()}
-        hidden={state() === "my turn" || state() === "being revealed" ? "✉️" : "?"}
-        result={state() === "over" ? lastResult() : undefined}
+        hidden={state() === "my turn" ? "✉️" : "?"}
+        result={result()}
       />
       <p class="answer" role="status">
-        <NamesIn text={answer.text() || stateInWords()} among={[name()]} />
+        <NamesIn text={answer.text() || stateText()} among={[name()]} />
       </p>
-      <Hands isWaiting={answer.busy() || isWaiting()} onChoose={play}>
+      <Hands isWaiting={answer.busy() || state() === "their turn"} onChoose={play}>
         <NamesIn text={legend()} among={[name()]} />
       </Hands>
       <MailTrouble friend={props.friend} />
-      <Show when={lastResult()}>
-        {/* The friend may have begun the next game before I saw the end of this one. */}
-        <Show when={state() !== "over"}>
-          <p class="help">
-            <NamesIn text={texts.lastGame(resultInWords())} among={[name()]} />
-          </p>
-        </Show>
-        <p class="help game-score">{texts.score(props.friend.score)}</p>
+      {/* The friend may have opened the next game before the user saw the end of this one. */}
+      <Show when={state() !== "over" && lastResultText()}>
+        <p class="help">
+          <NamesIn text={texts.lastGame(lastResultText())} among={[name()]} />
+        </p>
       </Show>
     </>
   );

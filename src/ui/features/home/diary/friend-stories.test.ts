@@ -30,13 +30,13 @@ test("letters of one friend are one row, and a tease has its joke", () => {
 
 test("a game waits for my hand, and then tells only its end", () => {
   const game = { id: "game", atMs: 0 };
-  const challenge = { type: "challenge", text: "game", state: "read" } as const;
+  const challenge = { type: "move", text: "game", state: "read" } as const;
   expect(told(sampleFriend(ben, [challenge], { game: { ...game, is: "my turn" } }))).toEqual([
     "ben has chosen a hand: your turn → game (waits)",
   ]);
   const over = { ...game, is: "over", mine: "rock", theirs: "paper", outcome: "lost" } as const;
   expect(
-    told(sampleFriend(ben, [challenge, { type: "reveal", text: "game" }], { lastResult: over })),
+    told(sampleFriend(ben, [challenge, { type: "move", text: "game" }], { lastResult: over })),
   ).toEqual(["a game with ben: rock against paper: a loss → game"]);
 });
 

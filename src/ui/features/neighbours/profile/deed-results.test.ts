@@ -10,13 +10,13 @@ test("a tease says how it travelled", () => {
     "“hey, fox”, you whisper to fox.",
   );
   expect(teaseResult(texts, jokeTexts, { ...teased, way: "direct", isKept: false }, "fox")).toBe(
-    "“hey, fox”, you whisper to fox. It has heard you, but it forgets such jokes quickly.",
+    "“hey, fox”, you whisper to fox. In one ear and out the other.",
   );
   expect(teaseResult(texts, jokeTexts, { ...teased, way: "plaza" }, "fox")).toBe(
-    "“hey, fox”, you call to fox.",
+    "“hey, fox”, you call out to fox.",
   );
   expect(teaseResult(texts, jokeTexts, { ...teased, way: "zine" }, "fox")).toMatch(
-    /from your neighbours/,
+    /neighbours will pass it on/,
   );
 });
 

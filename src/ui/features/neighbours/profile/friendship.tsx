@@ -25,6 +25,7 @@ export const FriendDeeds = (props: FriendDeedsProps) => {
   const profile = useTexts("profile");
   const results = useTexts("deedResults");
   const jokes = useTexts("jokes");
+  const { turnNotes } = useTexts("games");
   const answer = createAnswer();
   const shownName = (): string => friendName(props.friend);
   markOthersRead(() => props.friend);
@@ -43,7 +44,7 @@ export const FriendDeeds = (props: FriendDeedsProps) => {
   };
   const gameNote = (): string => {
     const is = props.friend.game?.is ?? "over";
-    return is === "over" ? "" : texts.gameNotes[is];
+    return is === "over" ? "" : turnNotes[is];
   };
 
   return (

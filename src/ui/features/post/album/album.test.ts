@@ -41,7 +41,7 @@ test("the album shows a postcard as the nara remembered it", () => {
 
 test("a game says which hands were played", () => {
   const { marks } = game(1);
-  expect(wordsOf(english, game(1), String).text).toContain("your rock blunts the scissors of bob");
+  expect(wordsOf(english, game(1), String).text).toContain("Your rock blunts bob's scissors");
   expect(marks.map(({ stamp }) => stamp)).toEqual(["🪨", "✂️"]);
 });
 
@@ -51,7 +51,7 @@ test("stored games and checkpoints are shown in the language of the page", () =>
   const kept = [checkpointSouvenir({ ...checkpoint!, figures }, view), game(1)];
   expect(kept.map((one) => wordsOf(spanish, one, String).text)).toEqual([
     "Los vecinos confirman: despierto durante 1 min.",
-    "tu piedra aplasta la tijera de bob. bien jugado; quiere la revancha.",
+    "Tu piedra aplasta la tijera de bob. Quiere la revancha.",
   ]);
   expect(kept.map((one) => wordsOf(spanish, one, String).title)).toEqual([
     "Diploma, firmado por 2 naras",
@@ -64,7 +64,7 @@ test("a game of an earlier version is translated, and a checkpoint without figur
   const checkpoint: Souvenir = { ...postcard, kind: "checkpoint", text: "7 restarts." };
   const kept = [{ ...game(1), text: "your rock blunts the scissors of bob." }, checkpoint];
   expect(kept.map((one) => wordsOf(spanish, one, String).text)).toEqual([
-    expect.stringMatching(/^tu piedra/),
+    expect.stringMatching(/^Tu piedra/),
     "7 restarts.",
   ]);
 });

@@ -1,71 +1,86 @@
-/** A sheet of airmail paper to write on. The draft stays in this browser until the nara has stored the letter. */
-import { createSignal } from "solid-js";
+/** The field for the next letter. Its draft stays in this browser until the nara has stored the letter. */
+import { createMemo, createSignal, Show } from "solid-js";
 import { charactersOf, cleanText, excessCharacters } from "../../../../nara/codec/written-text.ts";
 import { letterLimit } from "../../../../nara/services/friends/limits.ts";
 import type { FriendView } from "../../../../nara/view/view.ts";
 import { useFriendName } from "../../../base/friend-names.ts";
 import { usePage, useTexts } from "../../../base/page-context.ts";
-import { Answer, createAnswer } from "../../../components/answer.tsx";
+import { createAnswer } from "../../../components/answer.tsx";
 
-/** @param props.friend is read once; another friend needs another form. */
-export const LetterForm = (props: { readonly friend: FriendView }) => {
+interface ComposerProps {
+  /** Is read once; another friend needs another composer. */
+  readonly friend: FriendView;
+  readonly onSent: () => void;
+}
+
+/** The counter appears when fewer characters than this are left. */
+const counterThreshold = 100;
+
+export const Composer = (props: ComposerProps) => {
   const { client, values } = usePage();
   const texts = useTexts("letters");
-  const { tooLong, lengthSlash } = useTexts("postcards");
+  const { tooLong } = useTexts("postcards");
   const friendName = useFriendName();
   const { key } = props.friend;
   const draftName = `letter-draft:${client.view.me.id}:${key}`;
   const [draft, setDraft] = createSignal(values.read(draftName) ?? "");
-  const write = (text: string): void => {
+  const saveDraft = (text: string): void => {
     setDraft(text);
     values.write(draftName, text || undefined);
   };
-  const letter = (): string => cleanText(draft()).trim();
-  const excess = (): number => excessCharacters(letter(), letterLimit);
-  const hint = (): string => {
-    if (excess() > 0) return tooLong(excess());
-    const hasPostOffice = client.view.friends.postOffice !== "none";
-    return (hasPostOffice ? texts.onlyFor : texts.noPostOffice)(friendName(props.friend));
-  };
+  const letter = createMemo(() => cleanText(draft()));
+  const excess = createMemo(() => excessCharacters(letter(), letterLimit));
+  const remaining = createMemo(() => letterLimit.characters - charactersOf(letter()).length);
   const answer = createAnswer();
-  const submit = async (event: SubmitEvent): Promise<void> => {
+  let field!: HTMLTextAreaElement;
+
+  const send = async (event: Event): Promise<void> => {
     event.preventDefault();
-    if (answer.busy() || excess() > 0) return;
+    if (letter() === "" || excess() > 0) return field.focus();
+    if (answer.busy()) return;
     const written = draft();
     const result = await answer.waitFor(client.ask("writeLetter", [key, written]));
-    if (result.ok && draft() === written) write("");
+    if (!result.ok) return;
+    if (draft() === written) saveDraft("");
+    props.onSent();
   };
+
   return (
-    <form class="letter-form" onSubmit={submit} novalidate>
-      <div class="airmail">
-        <label for="letter-text">{texts.field}</label>
+    <form class="composer" onSubmit={send} novalidate>
+      <p id="letter-error" class="help trouble" aria-live="polite">
+        {excess() > 0 ? tooLong(excess()) : answer.text()}
+      </p>
+      <Show when={excess() === 0 && remaining() < counterThreshold}>
+        <p class="help">{texts.remaining(remaining())}</p>
+      </Show>
+      {/* An invisible copy of the draft sets the height, because `field-sizing` is not in all browsers. */}
+      <div class="composer-field" data-draft={draft()}>
         <textarea
-          id="letter-text"
-          translate="no"
-          rows="4"
+          ref={field}
+          rows="1"
           dir="auto"
+          translate="no"
           value={draft()}
           placeholder={texts.placeholder(friendName(props.friend))}
+          aria-label={texts.field}
           aria-invalid={excess() > 0}
-          aria-describedby="letter-help"
-          onInput={({ currentTarget }) => write(currentTarget.value)}
+          aria-describedby="letter-error"
+          onInput={({ currentTarget }) => saveDraft(currentTarget.value)}
+          onKeyDown={(event) =>
+            event.key === "Enter" && (event.ctrlKey || event.metaKey) && send(event)
+          }
         />
       </div>
-      <div class="letter-actions">
-        <p id="letter-help" class="help" classList={{ trouble: excess() > 0 }} aria-live="polite">
-          {hint()}
-        </p>
-        <span class={excess() > 0 ? "trouble" : "soft"}>
-          {charactersOf(letter()).length}
-          <span class="hidden">{lengthSlash}</span>
-          <span aria-hidden="true">/</span>
-          {letterLimit.characters}
-        </span>
-        <button type="submit" class="primary" aria-disabled={answer.busy()}>
-          {texts.send}
-        </button>
-      </div>
-      <Answer answer={answer} />
+      <button
+        type="submit"
+        class="primary"
+        aria-label={texts.sendLetter}
+        aria-disabled={answer.busy()}
+        // The field keeps the focus, and with it the phone's keyboard.
+        onMouseDown={(event) => event.preventDefault()}
+      >
+        {texts.send}
+      </button>
     </form>
   );
 };

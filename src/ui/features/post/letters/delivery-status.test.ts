@@ -1,20 +1,18 @@
 import { expect, test } from "vitest";
 import { letters } from "../../../../locales/en/letters.ts";
-import { whereaboutsOf } from "./letter-state.ts";
+import { describeDelivery } from "./delivery-status.ts";
 
 test.each([
-  ["pending", "unreachable", /^Waiting here.*as soon as it can/, false],
-  ["no-mailbox", "none", /^Waiting here.*only while you and Ana are both online/, false],
-  ["no-mailbox", "open", /^Waiting here.*only while you are both here/, false],
-  ["sent", "open", /^At the post office/, false],
-  ["delivered", "none", /^Delivered $/, false],
-  ["full", "open", /mailbox is full.*kept here.*tries again/, true],
-  ["rejected", "open", /^Refused Ana takes no letters/, true],
-] as const)(
-  "a letter that is %s while the post office is %s",
-  (state, office, words, isRefusal) => {
-    const found = whereaboutsOf(letters, state, office, "Ana");
-    expect(`${found?.label} ${found?.next}`).toMatch(words);
-    expect(found?.isRefusal).toBe(isRefusal);
-  },
-);
+  ["pending", "open", /^Sending/, false],
+  ["pending", "unreachable", /^Waiting for a connection/, false],
+  ["no-mailbox", "none", /you and Ana are both online/, false],
+  ["sent", "open", /^Sent/, false],
+  ["delivered", "unreachable", /^Delivered$/, false],
+  ["full", "open", /Ana's mailbox is full/, true],
+  ["rejected", "open", /Ana isn't accepting your letters/, true],
+] as const)("a letter is %s while the post office is %s", (state, office, text, isError) => {
+  expect(describeDelivery(letters, state, office, "Ana")).toEqual({
+    text: expect.stringMatching(text),
+    isError,
+  });
+});

@@ -1,14 +1,18 @@
-/** The beginning of Post: one row for each friend, or an offer to invite one. */
+/** The inbox at the top of Post: each friend with a preview of the last letter, or an offer to invite one. */
 import { Show } from "solid-js";
+import { cutText, type TextLimit } from "../../../../nara/codec/written-text.ts";
 import type { FriendView } from "../../../../nara/view/view.ts";
 import { subjectOf, useFriendName } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Face } from "../../../components/creature/creature.tsx";
 import { Rows } from "../../../components/part.tsx";
-import { whereaboutsOf } from "./letter-state.ts";
+import { describeDelivery } from "./delivery-status.ts";
 import { byLatestLetter, UnreadCount } from "./unread-letters.tsx";
 import "./letters.css";
+
+/** More than fits into a row. Screen readers say all of it, as part of the link. */
+const previewLimit: TextLimit = { characters: 100, bytes: 800 };
 
 export const LetterList = () => {
   const { view } = usePage().client;
@@ -26,7 +30,9 @@ export const LetterList = () => {
       }
     >
       <ul class="pen-friends">
-        <Rows each={byLatestLetter(view.friends.all)}>{(one) => <PenFriend friend={one} />}</Rows>
+        <Rows each={byLatestLetter(view.friends.all)}>
+          {(friend) => <PenFriend friend={friend} />}
+        </Rows>
       </ul>
     </Show>
   );
@@ -38,15 +44,18 @@ const PenFriend = (props: { readonly friend: FriendView }) => {
   const texts = useTexts("letters");
   const { timeAgo } = useTexts("common");
   const unread = (): number => (props.friend.isMuted ? 0 : props.friend.unreadLetters);
-  const whereabouts = () => {
-    const { lastLetter, name } = props.friend;
+  const error = (): string | undefined => {
+    const { lastLetter } = props.friend;
     const { postOffice } = client.view.friends;
-    return lastLetter ? whereaboutsOf(texts, lastLetter.state, postOffice, name) : undefined;
+    const name = friendName(props.friend);
+    const status = lastLetter && describeDelivery(texts, lastLetter.state, postOffice, name);
+    return status?.isError ? status.text : undefined;
   };
-  const summary = (): string => {
+  /** Stands in for the preview. An unopened letter has none, because it is still sealed. */
+  const note = (): string | undefined => {
     const { lastLetter, unreadLetters } = props.friend;
-    if (unreadLetters > 0) return texts.notOpened;
-    return whereabouts()?.label ?? lastLetter?.text ?? texts.writeFirst;
+    if (unreadLetters > 0) return texts.unopened(unreadLetters);
+    return lastLetter === null ? texts.writeFirst : error();
   };
   return (
     <li>
@@ -54,9 +63,19 @@ const PenFriend = (props: { readonly friend: FriendView }) => {
         <Face name={props.friend.name} looks={props.friend} size={44} />
         <p>
           <b translate="no">{friendName(props.friend)}</b>{" "}
-          <i dir="auto" classList={{ trouble: whereabouts()?.isRefusal }}>
-            {summary()}
-          </i>
+          <Show
+            when={note() === undefined && props.friend.lastLetter}
+            fallback={<i classList={{ trouble: note() === error() }}>{note()}</i>}
+          >
+            {(letter) => (
+              <span class="preview">
+                {letter().isMine && `${texts.you}: `}
+                <span dir="auto" translate="no">
+                  {cutText(letter().text, previewLimit)}
+                </span>
+              </span>
+            )}
+          </Show>
         </p>{" "}
         <Show when={props.friend.lastLetter}>
           {(letter) => <small>{timeAgo(now(), Math.min(now(), letter().atMs))}</small>}

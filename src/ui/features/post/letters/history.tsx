@@ -1,0 +1,164 @@
+/**
+ * The letters and games with one friend, oldest first. All unread letters are in one envelope, at the
+ * position of the newest. They count as read when the user opens it, and not before.
+ */
+import { createMemo, createSignal, Match, Show, Switch } from "solid-js";
+import type {
+  ConversationEntry,
+  FriendView,
+  GameEntry,
+  MomentView,
+} from "../../../../nara/view/view.ts";
+import { askNara } from "../../../base/ask-nara.ts";
+import { subjectOf, useFriendName } from "../../../base/friend-names.ts";
+import { Link } from "../../../base/navigation.tsx";
+import { usePage, useTexts } from "../../../base/page-context.ts";
+import { Rows } from "../../../components/part.tsx";
+import { describeHands } from "../../game/game-result.ts";
+import { describeDelivery } from "./delivery-status.ts";
+import { Envelope, isTyping, Paper, paperId } from "./paper.tsx";
+
+const pageSize = 30;
+
+/** @param props.friend its key is read once. */
+export const History = (props: { readonly friend: FriendView }) => {
+  const { client, now } = usePage();
+  const texts = useTexts("letters");
+  const friendName = useFriendName();
+  const { key } = props.friend;
+  const [count, setCount] = createSignal(pageSize);
+  const conversation = askNara("conversationWith", (): [string, number] => [key, count()], {
+    again: () => props.friend.revision,
+  });
+  const entries = () => conversation.value()?.entries ?? [];
+  const letters = createMemo(() => entries().filter((entry) => entry.type !== "game"));
+
+  // Also tracked here, so that a letter can be read even if the device cannot store its new state.
+  const [openedIds, setOpenedIds] = createSignal<ReadonlySet<string>>(new Set());
+  const sealed = createMemo(() =>
+    letters().filter(({ id, state }) => state === "unread" && !openedIds().has(id)),
+  );
+  const rows = createMemo(() => {
+    const hidden = new Set<ConversationEntry>(sealed().slice(0, -1));
+    return entries().filter((entry) => !hidden.has(entry));
+  });
+  const lastOwnLetter = createMemo(() => letters().findLast(({ isMine }) => isMine));
+
+  const openEnvelope = (): void => {
+    const opened = sealed();
+    // The nara adds unread letters beyond the requested count. They must stay once they are read.
+    setCount(Math.max(count(), entries().length));
+    setOpenedIds(new Set([...openedIds(), ...opened.map(({ id }) => id)]));
+    void client.ask("markRead", [key, "letters"]);
+    const firstPaper = opened[0] && document.getElementById(paperId(opened[0]));
+    if (!isTyping()) firstPaper?.focus({ preventScroll: true });
+    firstPaper?.scrollIntoView({ block: "start" });
+  };
+
+  const Row = (row: { readonly entry: ConversationEntry; readonly index: number }) => {
+    const atMs = (): number => Math.min(row.entry.atMs, now());
+    const startsDay = (): boolean => {
+      const previous = rows()[row.index - 1];
+      return previous === undefined || daysBetween(Math.min(previous.atMs, now()), atMs()) !== 0;
+    };
+    return (
+      <li classList={{ unsealed: openedIds().has(row.entry.id) }}>
+        <Show when={startsDay()}>
+          <p class="quiet-line day">{texts.day(atMs(), daysBetween(atMs(), now()))}</p>
+        </Show>
+        <Switch>
+          <Match when={row.entry.type === "game" && row.entry}>
+            {(entry) => <GameLine entry={entry()} friend={props.friend} />}
+          </Match>
+          <Match when={row.entry === sealed().at(-1)}>
+            <Envelope friend={props.friend} count={sealed().length} onOpen={openEnvelope} />
+          </Match>
+          <Match when={row.entry.type !== "game" && row.entry}>
+            {(letter) => (
+              <Letter
+                letter={letter()}
+                friendName={friendName(props.friend)}
+                showsStatus={letter() === lastOwnLetter()}
+              />
+            )}
+          </Match>
+        </Switch>
+      </li>
+    );
+  };
+
+  return (
+    <div class="conversation-history">
+      <Show when={conversation.trouble()}>{(error) => <p class="notice">{error()}</p>}</Show>
+      <Show when={conversation.value()?.hasEarlier}>
+        <button type="button" onClick={() => setCount(entries().length + pageSize)}>
+          {texts.showEarlier}
+        </button>
+      </Show>
+      <Show when={props.friend.lastLetter === null}>
+        <p class="story-line">{texts.noLetters(friendName(props.friend))}</p>
+      </Show>
+      {/* A live region announces only later additions, so it is created with its first content. */}
+      <Show when={conversation.value()}>
+        <div role="log">
+          <ul aria-label={texts.title}>
+            <Rows each={rows()}>{(entry, index) => <Row entry={entry} index={index()} />}</Rows>
+          </ul>
+        </div>
+      </Show>
+    </div>
+  );
+};
+
+interface LetterProps {
+  readonly letter: MomentView;
+  readonly friendName: string;
+  readonly showsStatus: boolean;
+}
+
+const Letter = (props: LetterProps) => {
+  const { view } = usePage().client;
+  const texts = useTexts("letters");
+  const status = () =>
+    describeDelivery(texts, props.letter.state, view.friends.postOffice, props.friendName);
+  return (
+    <div class="letter" classList={{ mine: props.letter.isMine }}>
+      <Paper letter={props.letter} author={props.letter.isMine ? texts.you : props.friendName} />
+      <Show when={props.showsStatus}>
+        <p class="quiet-line" classList={{ trouble: status()?.isError }}>
+          {status()?.text}
+        </p>
+      </Show>
+    </div>
+  );
+};
+
+const GameLine = (props: { readonly entry: GameEntry; readonly friend: FriendView }) => {
+  const texts = useTexts("games");
+  const friendName = useFriendName();
+  const text = (): string => {
+    const { game, score } = props.entry;
+    const name = friendName(props.friend);
+    return game.is === "over"
+      ? `${describeHands(texts, name, game.mine, game.theirs)} ${texts.standing(name, score)}`
+      : texts.turns[game.is](name);
+  };
+  const isPlayable = (): boolean =>
+    props.entry.game.id === props.friend.game?.id && props.entry.game.is !== "their turn";
+  return (
+    <p class="quiet-line">
+      {text()}{" "}
+      <Show when={isPlayable()}>
+        <Link view="game" subject={subjectOf(props.friend)}>
+          {props.entry.game.is === "over" ? texts.playAgain : texts.play}
+        </Link>
+      </Show>
+    </p>
+  );
+};
+
+/** In calendar days of the local time zone. Rounding absorbs daylight saving time. */
+export function daysBetween(fromMs: number, toMs: number): number {
+  const midnightMs = (atMs: number): number => new Date(atMs).setHours(0, 0, 0, 0);
+  return Math.round((midnightMs(toMs) - midnightMs(fromMs)) / 86_400_000);
+}
