@@ -1,12 +1,46 @@
 /**
  * Draws the picture of a dream as a standalone SVG file. Pure. Like a creature, it has no text,
  * styles or filters, and no string that came from outside. Load this module on demand only.
+ * `/dreams` in `npm run dev` shows all pictures.
  */
 import type { Place } from "../../../../nara/services/dreams/places.ts";
-import { element, pictureHeight, pictureWidth } from "./kit.ts";
-import { createStage, type DreamCast, type DreamOptions } from "./stage.ts";
+import { desertDoor, mountain, snailRace, tandem } from "./country-places.ts";
+import { library, pancakeBed, snowGlobe, upsideDownHouse } from "./indoor-places.ts";
+import { box, element, pictureHeight, pictureWidth, white } from "./kit.ts";
+import { lighthouse, moonFishing, mothBall, mushroomForest, nightTrain } from "./night-places.ts";
+import { cakeSummit, giantHands, giftBox } from "./party-places.ts";
+import { balloon, cloudBath, paperPlane, sockRain } from "./sky-places.ts";
+import { createStage, type DreamCast, type DreamOptions, type DreamPicture } from "./stage.ts";
+import { frogPond, teaSea, underseaPost, whale } from "./water-places.ts";
 
-export function drawDream(_place: Place, cast: DreamCast, options: DreamOptions): string {
+const pictures: Readonly<Record<Place, DreamPicture>> = {
+  "moon-fishing": moonFishing,
+  "tea-sea": teaSea,
+  "giant-hands": giantHands,
+  "snail-race": snailRace,
+  "pancake-bed": pancakeBed,
+  "sock-rain": sockRain,
+  tandem,
+  library,
+  "moth-ball": mothBall,
+  balloon,
+  "paper-plane": paperPlane,
+  "night-train": nightTrain,
+  mountain,
+  lighthouse,
+  "mushroom-forest": mushroomForest,
+  "undersea-post": underseaPost,
+  "cloud-bath": cloudBath,
+  "snow-globe": snowGlobe,
+  "gift-box": giftBox,
+  "desert-door": desertDoor,
+  "frog-pond": frogPond,
+  "cake-summit": cakeSummit,
+  whale,
+  "upside-down-house": upsideDownHouse,
+};
+
+export function drawDream(place: Place, cast: DreamCast, options: DreamOptions): string {
   const stage = createStage(cast, options);
   return element(
     "svg",
@@ -15,9 +49,10 @@ export function drawDream(_place: Place, cast: DreamCast, options: DreamOptions)
       viewBox: `0 0 ${pictureWidth} ${pictureHeight}`,
       width: pictureWidth,
       height: pictureHeight,
+      "stroke-linecap": "round",
+      "stroke-linejoin": "round",
     },
-    stage.backdrop("#1d1850", "#5b3f94"),
-    stage.dreamer({ x: 130, y: 160, mood: "happy" }),
-    stage.companion({ x: 220, y: 160, size: 0.7, mood: "startled" }),
+    // Scenery extends beyond the view box, and would show in a container with another aspect ratio.
+    stage.clip(box(white, 0, 0, pictureWidth, pictureHeight), pictures[place](stage)),
   );
 }

@@ -38,9 +38,12 @@ export interface CreaturePose extends Placement {
   readonly anchor?: "foot" | "middle" | "head";
   /** Drawn with the top of the head at (0, 0). It replaces the hat of a trend. */
   readonly hat?: Markup;
+  /** Drawn over the creature, with its anchor at (0, 0). */
+  readonly prop?: Markup;
 }
 
 export interface DreamStage {
+  readonly hasCompanion: boolean;
   dreamer(pose: CreaturePose): string;
   /** The companion that captions name. Undefined if there is none, so `??` can add a stand-in. */
   companion(pose: CreaturePose): string | undefined;
@@ -65,15 +68,16 @@ export function createStage(
   const nextId = (): string => `${idPrefix}-${idCount++}`;
 
   function drawPosed(looks: CreatureLooks, pose: CreaturePose): string {
-    const { mood, anchor = "foot", hat } = pose;
+    const { mood, anchor = "foot", hat, prop } = pose;
     const dressed = hat === undefined ? looks : { ...looks, trendEmoji: "" };
     const { body } = drawCreature(dressed, { mood, withoutEyes, idPrefix: nextId() });
     const { head, foot } = measureCreature(looks, mood);
     const anchorY = { foot, middle: (head + foot) / 2, head }[anchor];
-    return at(pose, at({ x: 0, y: -anchorY }, body, at({ x: 0, y: head }, hat)));
+    return at(pose, at({ x: 0, y: -anchorY }, body, at({ x: 0, y: head }, hat)), prop);
   }
 
   return {
+    hasCompanion: companion !== undefined,
     dreamer: (pose) => drawPosed(dreamer, pose),
     companion: (pose) => companion && drawPosed(companion, pose),
     extra: (pose) => extra && drawPosed(extra, pose),

@@ -1,0 +1,385 @@
+/** Places after dark. */
+import {
+  at,
+  blue,
+  box,
+  cream,
+  cycle,
+  disc,
+  faded,
+  gold,
+  ink,
+  lilac,
+  line,
+  type Markup,
+  mint,
+  outlined,
+  oval,
+  pink,
+  radial,
+  red,
+  repeat,
+  scatter,
+  shape,
+  symmetric,
+  tube,
+  white,
+  wood,
+} from "./kit.ts";
+import {
+  bow,
+  cloud,
+  cloudBank,
+  cottage,
+  face,
+  grass,
+  hills,
+  musicNote,
+  nightcap,
+  pine,
+  sailorHat,
+  shadow,
+  sparkle,
+  starfield,
+  starlight,
+  waves,
+} from "./props.ts";
+import type { DreamPicture } from "./stage.ts";
+
+export const moonFishing: DreamPicture = (stage) => {
+  const moon = [
+    outlined(shape("#ffe9a8", "M116 34A72 72 0 1 0 198 136A60 60 0 0 1 116 34z")),
+    disc("#f5d47e", 76, 92, 7),
+    disc("#f5d47e", 88, 64, 3.5),
+    disc("#f5d47e", 164, 162, 4.5),
+    at({ x: 104, y: 140, turn: 38 }, face("closed", 10)),
+  ];
+  const rod = [line("#e9b583", 3.2, "M156 122Q200 50 262 52"), line(cream, 1, "M262 52v84")];
+  const boot = at(
+    { x: 262, y: 134, turn: -20 },
+    outlined(
+      shape(red, "M-2 0h22v36h-34q-3-14 12-15z"),
+      box(cream, -4, -2, 26, 7, 3),
+      box(cream, -16, 34, 38, 5, 2),
+    ),
+  );
+  const bucket = [
+    line(cream, 1, "M196 138v20"),
+    line(blue, 1.4, "M187 172q9-28 18 0"),
+    at({ x: 193, y: 168, size: 1.5, turn: -15 }, sparkle(gold)),
+    at({ x: 200, y: 169, size: 1.2, turn: 20 }, sparkle(starlight)),
+    outlined(shape(blue, "M185 171h22l-3 17h-16z")),
+  ];
+  return [
+    stage.backdrop("#1d1850", "#5b3f94"),
+    starfield(190),
+    faded(0.07, disc(starlight, 132, 106, 102)),
+    faded(0.08, disc(starlight, 132, 106, 82)),
+    rod,
+    stage.dreamer({ x: 151, y: 146, size: 0.76, turn: 4, mood: "happy" }),
+    bucket,
+    moon,
+    cloudBank("#8468c4", 192, 20),
+    stage.companion({ x: 262, y: 134, size: 0.6, turn: 10, anchor: "head", mood: "startled" }) ??
+      boot,
+    stage.extra({ x: 46, y: 210, size: 0.48, mood: "asleep" }),
+    cloudBank("#b49aea", 214),
+  ];
+};
+
+export const mothBall: DreamPicture = (stage) => {
+  const tiles = repeat(64, (index) =>
+    box(
+      cycle(["#fff8d8", "#ffe9a8", "#fffdf2", "#f7dc94", "#fff3c4"], index * 7 + (index >> 4)),
+      116 + (index % 8) * 11,
+      18 + (index >> 3) * 11,
+      10,
+      10,
+      1,
+    ),
+  );
+  const mirrorMoon = [
+    stage.glow(starlight, 160, 62, 92),
+    line(starlight, 1.4, "M160 0v22"),
+    disc("#e8c878", 160, 62, 41),
+    stage.clip(disc(white, 160, 62, 40), tiles),
+    at({ x: 134, y: 38, size: 2.4 }, sparkle(white)),
+    at({ x: 194, y: 84, size: 1.6 }, sparkle(white)),
+  ];
+  const beams = faded(
+    0.09,
+    shape(starlight, "M160 62L70 240h180zM160 62L0 150v50zM160 62l160 88v50z"),
+  );
+  const danceFloor = [
+    outlined(
+      shape("#8a5f52", "M72 200q2 26-14 44h204q-16-18-14-44z"),
+      oval("#f0cf9e", 160, 200, 88, 19),
+    ),
+    line("#d9ac78", 1.3, "M92 200a68 13 0 1 0 0-.1M116 200a44 8 0 1 0 0-.1"),
+    line("#6d4848", 1.6, "M92 220l-3 18M126 226v12M190 226l1 14M226 221l4 16"),
+  ];
+  return [
+    stage.backdrop("#10283f", "#1f6168"),
+    starfield(130),
+    repeat(9, (index) =>
+      at({ x: index * 41, y: 216, size: cycle([2.3, 1.6, 1.9], index) }, pine("#17495a")),
+    ),
+    hills("#113a48", 212, 14),
+    beams,
+    mirrorMoon,
+    danceFloor,
+    shadow(130, 203, 22),
+    shadow(196, 203, 18),
+    stage.dreamer({ x: 132, y: 198, size: 0.78, turn: -12, mood: "laughing" }),
+    stage.companion({ x: 194, y: 199, size: 0.64, turn: 13, mood: "happy" }) ??
+      at({ x: 198, y: 168, size: 1.1, turn: 14 }, moth(mint)),
+    at({ x: 58, y: 84, size: 1.3, turn: -18 }, moth(pink)),
+    at({ x: 248, y: 46, size: 0.8, turn: -24 }, moth(gold)),
+    at({ x: 272, y: 122, size: 1.1, turn: 16 }, moth(lilac)),
+    at({ x: 84, y: 26, size: 0.5, turn: 30 }, moth(mint)),
+    stage.extra({ x: 38, y: 226, size: 0.48, turn: -6, mood: "happy" }),
+    at({ x: 70, y: 152, turn: -14 }, musicNote(starlight)),
+    at({ x: 226, y: 104, turn: 12 }, musicNote(starlight)),
+    at({ x: 284, y: 184, size: 1.2, turn: 10 }, musicNote(mint)),
+  ];
+};
+
+const moth = (wings: string): Markup => [
+  symmetric(
+    outlined(
+      shape(wings, "M2 2C26 0 26 24 12 21Q3 18 2 2z"),
+      shape(wings, "M2-3C14-24 38-22 31-5Q26 7 2 4z"),
+    ),
+    disc(cream, 21, -7, 5),
+    disc(ink, 21, -7, 2),
+    disc(cream, 13, 13, 2.5),
+    line(cream, 1.3, "M2-13q1-9 8-12M4-19l-2-3M6-22l-1-4M4-19l4 1M6-22l4 1"),
+  ),
+  outlined(oval(cream, 0, 7, 5.5, 12), disc(cream, 0, -8, 7.5)),
+  at({ x: 0, y: -9, size: 0.55 }, face("open", 5.5)),
+  at({ x: 0, y: 2.5, size: 0.34 }, bow(red)),
+];
+
+export const nightTrain: DreamPicture = (stage) => {
+  const viaduct = [
+    shape("#5d62a8", `M0 180h320v60${"h-9v-20a23 23 0 0 0-46 0v20h-9".repeat(5)}z`),
+    box("#8a8fd0", 0, 176, 320, 7),
+    repeat(5, (index) => line("#7479bd", 2, `M${index * 64 - 6} 193h10M${index * 64 - 1} 200h8`)),
+  ];
+  const wheel = (x: number, radius: number): Markup =>
+    at(
+      { x, y: 176 - radius },
+      outlined(disc(gold, 0, 0, radius)),
+      radial(3, line(ink, 1.1, `M${-radius} 0H${radius}`)),
+      disc(ink, 0, 0, 2),
+    );
+  const bed = (x: number, blanket: string, sleeper: Markup): Markup => [
+    at({ x, y: 0 }, outlined(box(white, -27, 130, 30, 16, 7))),
+    sleeper,
+    at(
+      { x, y: 0 },
+      outlined(box(blanket, -30, 143, 60, 20, 5), box(cream, -30, 141, 60, 6, 3)),
+      repeat(4, (index) => disc(cream, index * 13 - 20, 154, 1.8)),
+      tube(wood, 3, "M-32 126v38h64v-28"),
+    ),
+    wheel(x - 19, 7),
+    wheel(x + 19, 7),
+  ];
+  const engine = [
+    box("#ffe9a8", 164, 88, 52, 50),
+    stage.dreamer({ x: 190, y: 143, size: 0.56, mood: "happy" }),
+    outlined(
+      shape("#3d9c94", "M250 124l-6-26h24l-6 26z"),
+      box(gold, 241, 93, 30, 7, 3),
+      shape(gold, "M224 122a8 10 0 0 1 16 0z"),
+      box(gold, 272, 130, 11, 15, 4),
+      box("#4fbcae", 212, 120, 64, 40, 13),
+      shape(red, "M160 86h6v50h48V86h6v78h-60z"),
+      shape("#3d9c94", "M153 88q37-18 74 0z"),
+      shape(red, "M220 156h56l14 17h-22l-3-9h-45z"),
+    ),
+    line(gold, 2.5, "M234 122v33M256 122v33"),
+    wheel(188, 16),
+    wheel(228, 9),
+    wheel(252, 9),
+  ];
+  const sheep = [
+    line("#cfd2f5", 2.4, "M-9 8l-5 9M-4 9l-2 9M7 9l4 8M11 7l7 7"),
+    oval(white, 0, 0, 14, 9),
+    repeat(8, (index) => disc(white, 13 * Math.cos(index * 0.785), 7 * Math.sin(index * 0.785), 6)),
+    oval("#8d84b8", -18, -2, 7, 6),
+    oval("#736a9f", -12, -5, 4, 2.2),
+    disc(white, -17, -8, 3.6),
+    line(ink, 1.1, "M-22-2q2 2 4 0"),
+  ];
+  return [
+    stage.backdrop("#141c4d", "#34499a", "#8a7fc4"),
+    starfield(140),
+    shape("#2d3a82", "M0 150l44-46 50 44 40-26 60 40 76-52 50 36v94H0z"),
+    hills("#222b68", 218, 16),
+    [32, 160, 224].map((x) => at({ x, y: 236, size: 0.7 }, cottage("#39438c", "#181f52", gold))),
+    viaduct,
+    faded(0.3, shape(starlight, "M282 132l38-18v50l-38-21z")),
+    line(ink, 3, "M60 160h110"),
+    bed(42, lilac, stage.extra({ x: 44, y: 146, size: 0.46, mood: "asleep" })),
+    bed(
+      118,
+      pink,
+      stage.companion({ x: 118, y: 146, size: 0.54, mood: "asleep", hat: nightcap(blue) }) ??
+        at({ x: 122, y: 132, size: 0.95, mirrored: true }, sheep),
+    ),
+    engine,
+    disc(white, 257, 84, 5),
+    at({ x: 247, y: 68, size: 0.36 }, cloud(white)),
+    at({ x: 208, y: 46, size: 0.7, turn: 16 }, sheep),
+    at({ x: 148, y: 36, size: 1, turn: 4 }, sheep),
+    at({ x: 72, y: 50, size: 1.25, turn: -12 }, sheep),
+  ];
+};
+
+export const lighthouse: DreamPicture = (stage) => {
+  const towerOutline = "M82 100h60l12 102H70z";
+  const tower = [
+    stage.clip(
+      shape(white, towerOutline),
+      box(cream, 60, 100, 100, 104),
+      shape(red, "M60 124l100-14v22L60 146zM60 168l100-14v22L60 190z"),
+      faded(0.14, shape(ink, "M128 100h30v104h-22z")),
+    ),
+    outlined(
+      shape("none", towerOutline),
+      shape("#6d5a9c", "M103 202v-14a9 9 0 0 1 18 0v14z"),
+      disc(gold, 112, 148, 6),
+    ),
+  ];
+  const lantern = [
+    box("#fff6c8", 82, 40, 60, 56),
+    stage.dreamer({ x: 112, y: 95, size: 0.58, mood: "happy", hat: [] }),
+    tube(cream, 2, "M81 40v56M143 40v56"),
+    outlined(
+      disc(gold, 112, 13, 4),
+      shape(red, "M73 41q14-25 39-25t39 25z"),
+      box("#6d5a9c", 72, 94, 80, 8, 3),
+    ),
+  ];
+  const skin = "#e88fc8";
+  const octopus = at(
+    { x: 262, y: 150 },
+    tube(skin, 7, "M-16 30q-26 6-22-14M18 30q30 6 26-14q-3-8-9-3"),
+    outlined(shape(skin, "M-22 40V10C-40-40 40-40 22 10v30z")),
+    disc("#f7b8de", 10, -18, 3.5),
+    disc("#f7b8de", 17, -11, 2),
+    at(
+      { x: -3, y: -3 },
+      face("open", 8.5),
+      line(ink, 1.2, "M-15 0a6.5 6.5 0 1 0 0-.1M2 0a6.5 6.5 0 1 0 0-.1M-2 0h4"),
+    ),
+    at(
+      { x: -8, y: 19, turn: -8 },
+      symmetric(
+        outlined(
+          shape(white, "M0-6l15-7v10H0z"),
+          shape("#4fbcae", "M0-4l19-6v19L0 14z"),
+          disc(skin, 19, 3, 4),
+        ),
+      ),
+    ),
+  );
+  const paperBoat = at(
+    { x: 196, y: 210, turn: -7 },
+    stage.companion({ x: 0, y: -3, size: 0.5, mood: "startled", hat: sailorHat }) ??
+      outlined(shape(cream, "M-16-4L0-30L16-4z")),
+    outlined(shape(white, "M-36-12L0-5l36-7L22 12h-44z"), line(ink, 1, "M-22 12L0-5l22 17")),
+  );
+  return [
+    stage.backdrop("#1b2350", "#39568c", "#6b8fb0"),
+    starfield(140),
+    at({ x: 262, y: 40, size: 0.9 }, cloud("#3c5088")),
+    at({ x: 22, y: 140, size: 0.9 }, cloud("#5877a6")),
+    faded(0.26, shape("#ffefa0", "M112 58l208 14v108L112 78zM112 58L0 10v78l112-10z")),
+    faded(0.22, shape("#ffefa0", "M112 64l208 36v54L112 72z")),
+    stage.glow("#ffefa0", 112, 68, 80),
+    waves("#2f6496", 178, 10),
+    octopus,
+    waves("#27558a", 192, 34),
+    tower,
+    lantern,
+    outlined(shape("#6f6a94", "M14 230q0-30 30-30q14-8 34 0q40-6 70 0q18 6 20 30z")),
+    line("#8d88b4", 2, "M58 210q10-4 20 0M116 210q12-4 24 1"),
+    stage.extra({ x: 44, y: 201, size: 0.42, mood: "asleep" }),
+    paperBoat,
+    waves("#1f4577", 220, 20),
+    waves("#183664", 234, 50),
+  ];
+};
+
+export const mushroomForest: DreamPicture = (stage) => {
+  const silhouette = (colour: string): Markup =>
+    shape(colour, "M-5 0l2-52q-24 2-24-5C-22-84 22-84 27-57q0 7-24 5L5 0z");
+  const toadstool = (cap: string): Markup => [
+    outlined(
+      shape(cream, "M-6 0q0-16 2-28h8q2 12 2 28q-6 3-12 0z"),
+      shape(cap, "M-24-26C-22-54 22-54 24-26q-24 7-48 0z"),
+    ),
+    oval(cream, -11, -33, 4, 3),
+    oval(cream, 3, -40, 3.5, 2.4),
+    oval(cream, 13, -31, 3, 2.4),
+  ];
+  const house = [
+    outlined(
+      box("#b9a0c8", 192, 76, 11, 28),
+      box(cream, 189, 73, 17, 6, 2),
+      shape(cream, "M124 130q-16 50-10 82q42 10 84 0q6-32-10-82z"),
+      oval("#ecc9b0", 156, 134, 72, 12),
+      shape("#f7657a", "M78 130C84 68 228 68 234 130q-78 8-156 0z"),
+      shape("#4fbcae", "M126 215v-26a14 14 0 0 1 28 0v28z"),
+      disc(gold, 149, 199, 2),
+      disc("#ffe27a", 176, 170, 13),
+    ),
+    [
+      [108, 116, 10],
+      [142, 100, 11],
+      [172, 120, 9],
+      [204, 114, 8],
+      [178, 96, 5],
+      [136, 124, 4],
+    ].map(([x = 0, y = 0, radius = 0]) => oval(cream, x, y, radius, radius * 0.66)),
+    // The owner is in.
+    at(
+      { x: 176, y: 176 },
+      outlined(
+        symmetric(disc("#c9b8d8", 6.5, -7, 4)),
+        shape("#c9b8d8", "M-9 3a9 10 0 0 1 18 0q-9 8-18 0z"),
+      ),
+      symmetric(disc(ink, 3.4, -1, 1.2)),
+      disc(red, 0, 3, 1.5),
+    ),
+  ];
+  const firefly = [faded(0.22, disc("#eaff9c", 0, 0, 6)), disc("#f6ffc4", 0, 0, 1.8)];
+  return [
+    stage.backdrop("#35204f", "#6b3f78", "#3f8a86"),
+    [14, 84, 236, 306].map((x, index) =>
+      at(
+        { x, y: 200, size: cycle([2.3, 1.5, 1.7, 2.4], index), turn: cycle([4, -8, 7, -3], index) },
+        silhouette(cycle(["#54336b", "#6f4c88", "#6f4c88", "#54336b"], index)),
+      ),
+    ),
+    stage.glow("#ffc9a0", 156, 120, 130),
+    hills("#2f7470", 198, 18),
+    hills("#245c5e", 216, -12),
+    faded(0.3, shape("#ffe27a", "M126 216h28l14 24h-64z")),
+    house,
+    line(cream, 1.6, "M126 74l-5 7M144 73v6M162 72l4 6"),
+    stage.dreamer({ x: 142, y: 68, size: 0.62, turn: -12, mood: "laughing", hat: [] }),
+    stage.glow(mint, 270, 170, 56),
+    at({ x: 268, y: 220, size: 1.4, turn: 4 }, toadstool("#62d4cc")),
+    stage.extra({ x: 272, y: 157, size: 0.48, mood: "asleep" }),
+    at({ x: 234, y: 230, size: 0.55, turn: -10 }, toadstool(gold)),
+    at({ x: 24, y: 226, size: 0.95, turn: -8 }, toadstool(lilac)),
+    stage.companion({ x: 86, y: 222, size: 0.6, turn: 8, mood: "awake" }) ??
+      at({ x: 76, y: 222, size: 0.65, turn: 8 }, toadstool(pink)),
+    scatter([0, 226, 320, 14], [8, 1], () => grass("#4fa08c")),
+    scatter([0, 10, 90, 170], [2, 4], () => firefly),
+    scatter([226, 10, 94, 110], [2, 3], () => firefly),
+  ];
+};
