@@ -3,6 +3,8 @@
  * server answers with the page and a title for link previews, and the service worker does so without
  * a connection. `:subject` stands for any text without a slash, such as a name.
  */
+import { withDecodedHash } from "./invitation-code.ts";
+
 export const addresses = {
   home: "/",
   neighbours: "/neighbours",
@@ -48,6 +50,8 @@ export const addressOf = (name: ViewName, subject = ""): string =>
 
 /** Undefined if no view has this path. */
 export const viewAt = (path: string): View | undefined => {
+  // The page restores the `#` of an invitation that a messenger has percent-encoded.
+  if (withDecodedHash(path) !== path) return { name: "accept", subject: "" };
   for (const name of Object.keys(addresses) as ViewName[]) {
     const pattern = new RegExp(`^${addresses[name].replace(":subject", "([^/]+)")}$`);
     const match = pattern.exec(path);

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { type ServiceContext, service } from "../../src/nara/runtime/service.ts";
-import { codeOf, readInvitation, ticketOf } from "../../src/nara/services/friends/invitation.ts";
+import { fullCodeOf, parseCode, ticketOf } from "../../src/nara/services/friends/invitation.ts";
 import { directMail } from "../../src/nara/services/friends/mail.ts";
 import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
 import { limits } from "../../src/server/base/limits.ts";
@@ -35,7 +35,7 @@ async function letterWaits() {
     return response.ok ? response.value[0] : response.refusal;
   };
   const mail = store.table({ name: "mail", ...limits.store.mail });
-  const secret = readInvitation(code)?.secret ?? "";
+  const secret = parseCode(code)?.secret ?? "";
   return { ...network, store, ben, anaKey, code, secret, mallory, sendToAna, mail };
 }
 
@@ -124,13 +124,13 @@ test("mail that would not fit into an answer is refused", async () => {
 test.each(["an invitation", "an acceptance", "a friend request"])(
   "%s under a free name, or that of a nara from another village, is rejected, and the real one is welcome",
   async (forgery) => {
-    const { open, close, done, during, mallory, sendToAna, secret, code, anaKey, clock } =
+    const { ben, open, close, done, during, mallory, sendToAna, secret, code, anaKey, clock } =
       await letterWaits();
     const elsewhere = { village: 2, plaza: createInMemoryPlaza({ clock }).plaza, guides: [] };
     await close(await open("alice", elsewhere));
     const ana = await open("ana");
     expect(ana.runtime.keyring.keyOf("alice")).toBeUndefined();
-    const { expiresAtMs, from: card } = readInvitation(code)!;
+    const { expiresAtMs, from: card } = await done(ben.inspectInvitation(code));
     const forge = async (name: string): Promise<void> => {
       const from = { ...card, name, key: mallory.me.publicKey };
       const seal = async (content: object) =>
@@ -139,7 +139,7 @@ test.each(["an invitation", "an acceptance", "a friend request"])(
           JSON.stringify({ id: secret, atMs: 1, from, secret, content }),
         ))!;
       if (forgery === "an invitation")
-        await during(ana.acceptInvitation(codeOf({ from, secret, expiresAtMs })));
+        await during(ana.acceptInvitation(fullCodeOf({ from, secret, expiresAtMs })));
       else if (forgery === "an acceptance")
         await sendToAna(ticketOf(secret), await seal({ type: "accept" }));
       else {

@@ -19,41 +19,38 @@ const newPhone = async (browser: Browser, motion: "reduce" | "no-preference" = "
   ).newPage();
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
-const linkField = (page: Page) => page.getByRole("textbox", { name: "Link of the invitation" });
+const linkField = (page: Page) => page.getByRole("textbox", { name: "Invitation link" });
 
 test("a newcomer accepts a link, and the two play a game", async ({ browser }) => {
   const ana = await newPhone(browser);
   const anaName = await visitAfterBirth(ana, server.url);
   await ana.getByRole("link", { name: "Invite a friend" }).click();
-  const withoutNickname = await linkField(ana).inputValue();
-  await ana.getByLabel("Nickname").fill("Ana");
-  await expect(linkField(ana)).not.toHaveValue(withoutNickname);
+  await ana.getByLabel("Your name").fill("Ana");
+  await expect(ana.locator("[data-me]")).toHaveText("Ana");
   const link = await linkField(ana).inputValue();
   expect(decodeQR(await pixelsOf(ana.getByRole("img", { name: "QR code" })))).toBe(link);
   expect(await complaintsOf(ana)).toEqual([]);
   await ana.reload();
-  // The code begins with the secret. Its end has the aura, which changes with age.
-  const beginning = link.slice(0, link.indexOf("#") + 40);
-  await expect.poll(() => linkField(ana).inputValue()).toContain(beginning);
+  await expect(linkField(ana)).toHaveValue(link);
   await expect(ana.getByText("Earlier invitations")).toHaveCount(0);
 
   const ben = await newPhone(browser, "no-preference");
   await ben.goto(link);
-  await expect(ben.getByText(`Ana ${anaName} would like to be your friend.`)).toBeVisible();
+  await expect(ben.getByText(`Ana ${anaName} wants to be your friend.`)).toBeVisible();
   await ben.emulateMedia({ reducedMotion: "reduce", colorScheme: "dark" });
-  await ben.getByLabel("Nickname").fill("Ben");
+  await ben.getByLabel("Your name").fill("Ben");
   expect(await complaintsOf(ben)).toEqual([]);
   await button(ben, "Accept").click();
   await expect(ben).toHaveURL(/\/letters\/[\w-]{43}$/);
   await expect(ben.getByRole("textbox", { name: "Your letter" })).toBeVisible();
-  await expect(ana.getByText("One has accepted.")).toBeVisible();
+  await expect(ana.getByText("1 person has accepted.")).toBeVisible();
 
   await ana.keyboard.press("Escape");
   await navigateTo(ana, "Neighbours");
   await expect(ana.getByRole("heading", { level: 2 })).toHaveText(["Friends", "Residents"]);
   await ana.getByRole("region", { name: "Friends" }).getByRole("link", { name: "Ben" }).click();
   await button(ana, "Wave at Ben").click();
-  await expect(ana.getByRole("region", { name: "You two" })).toContainText("Waves: 1 from you");
+  await expect(ana.getByRole("region", { name: "You two" })).toContainText("Waves: 1 sent");
   expect(await complaintsOf(ana)).toEqual([]);
   await ana.getByRole("link", { name: "Play a game" }).click();
   await button(ana, "Rock").click();
@@ -72,16 +69,15 @@ test("a link that was withdrawn makes no friend", async ({ browser }) => {
   await ana.goto(`${server.url}/invite`);
   const link = await linkField(ana).inputValue();
   await button(ana, "Withdraw").click();
-  await expect(ana.getByText("The invitation is withdrawn.")).toBeVisible();
+  await expect(ana.getByText("Invitation withdrawn.")).toBeVisible();
   await ana.close();
 
   const ben = await newPhone(browser);
   await ben.goto(`${server.url}/accept`);
-  await linkField(ben).fill(link.slice(0, -30));
+  await linkField(ben).fill(link.slice(0, -10));
   await expect(ben.getByText("This invitation is incomplete.")).toBeVisible();
   await linkField(ben).fill(link);
-  await button(ben, "Accept").click();
-  await expect(ben.getByText("This invitation was withdrawn.")).toBeVisible();
+  await expect(ben.getByText("has expired or was withdrawn")).toBeVisible();
 });
 
 test("a neighbour asks, is accepted, muted and removed", async ({ browser }) => {
@@ -90,7 +86,7 @@ test("a neighbour asks, is accepted, muted and removed", async ({ browser }) => 
   const benName = await visitAfterBirth(ben, server.url);
   await openView(ben, `/nara/${anaName}`);
   await button(ben, "Ask to be friends").click({ timeout: 60_000 });
-  await expect(ana.getByText(`${benName} would like to be your friend.`)).toBeVisible();
+  await expect(ana.getByText(`${benName} wants to be your friend.`)).toBeVisible();
   expect(await complaintsOf(ana)).toEqual([]);
   await button(ana, "Accept").click();
   await expect(ben.getByRole("link", { name: "Write a letter" })).toBeVisible();
@@ -108,5 +104,5 @@ test("a neighbour asks, is accepted, muted and removed", async ({ browser }) => 
 
   await openView(ana, `/nara/${benName}`);
   await button(ana, `Tease ${shortName(benName)}`).click();
-  await expect(ana.getByText(`${shortName(benName)} does not take your mail.`)).toBeVisible();
+  await expect(ana.getByText(`${shortName(benName)} isn't accepting your mail.`)).toBeVisible();
 });

@@ -36,7 +36,7 @@ async function visitAndConnect(page: Page): Promise<string> {
 
 async function invitationOf(page: Page): Promise<string> {
   await openView(page, "/invite");
-  const link = await page.getByRole("textbox", { name: "Link of the invitation" }).inputValue();
+  const link = await page.getByRole("textbox", { name: "Invitation link" }).inputValue();
   await page.keyboard.press("Escape");
   return link;
 }
@@ -140,7 +140,7 @@ test("a nara in another village has a page, a card and pats, and can be a friend
   await expect(friends.locator("[data-online]")).toHaveAttribute("data-online", "ONLINE");
   await openView(ben, "/me");
   await ben.getByText("Embed", { exact: true }).click();
-  await expect(ben.getByText("A reader has patted your nara.")).toBeVisible();
+  await expect(ben.getByText("Visitors have patted your nara once.")).toBeVisible();
 
   await ana.goto(server.url);
   const onHill = ana.locator(`.hill [data-nara="${benName}"] .creature`);

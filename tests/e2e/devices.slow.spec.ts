@@ -34,7 +34,7 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
   const ana = await visitAfterBirth(phone, url);
   const ben = await visitAfterBirth(friend, url);
   await phone.getByRole("link", { name: "Invite a friend" }).click();
-  const invitation = phone.getByRole("textbox", { name: "Link of the invitation" });
+  const invitation = phone.getByRole("textbox", { name: "Invitation link" });
   await expect(invitation).toHaveValue(/#/);
   await friend.goto(await invitation.inputValue());
   await button(friend, "Accept").click();

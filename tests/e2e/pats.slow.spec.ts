@@ -50,5 +50,5 @@ test("readers pat a sleeping nara, and its owner sees the count after returning"
   await navigateTo(owner, "Me");
   await owner.getByText("Embed", { exact: true }).click();
   // The first reader has patted twice, and counts once.
-  await expect(owner.getByText("Readers have patted your nara 2 times.")).toBeVisible();
+  await expect(owner.getByText("Visitors have patted your nara 2 times.")).toBeVisible();
 });

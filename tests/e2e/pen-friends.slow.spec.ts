@@ -68,9 +68,9 @@ test("they become friends, write across a restart, play, and take their letters 
   const [ana, link] = await asAna(async (page) => {
     const name = await visitAfterBirth(page, server.url);
     await page.getByRole("link", { name: "Invite a friend" }).click();
-    const field = page.getByRole("textbox", { name: "Link of the invitation" });
+    const field = page.getByRole("textbox", { name: "Invitation link" });
     await expect(field).toHaveValue(/#/);
-    await expect(button(page, "Share the link")).toBeInViewport({ ratio: 1 });
+    await expect(button(page, "Share link")).toBeInViewport({ ratio: 1 });
     await screenshot(page, "invite");
     return [name, await field.inputValue()] as const;
   });
@@ -78,7 +78,7 @@ test("they become friends, write across a restart, play, and take their letters 
   await asBen(async (page) => {
     await page.goto(link);
     await expect(button(page, "Accept")).toBeInViewport({ ratio: 1 });
-    await page.getByLabel("Nickname").fill("Ben");
+    await page.getByLabel("Your name").fill("Ben");
     await screenshot(page, "accept");
     await button(page, "Accept").click();
     await write(page, question);

@@ -55,11 +55,11 @@ test("two pages on a static host meet at the broker, and shared links and invita
   await expect(bob.getByText("Embed", { exact: true })).toHaveCount(0);
 
   await alice.getByRole("link", { name: "Invite a friend" }).first().click();
-  await expect(alice.getByText("This site has no post office.")).toBeVisible();
-  await bob.goto(await alice.getByRole("textbox", { name: "Link of the invitation" }).inputValue());
+  await expect(alice.getByText("only arrive while you're both online.")).toBeVisible();
+  await bob.goto(await alice.getByRole("textbox", { name: "Invitation link" }).inputValue());
   await bob.getByRole("button", { name: "Accept" }).click();
   await expect(bob).toHaveURL(new RegExp(`^${host.url}letters/[\\w-]{43}$`));
-  await expect(alice.getByText("One has accepted.")).toBeVisible();
+  await expect(alice.getByText("1 person has accepted.")).toBeVisible();
   await bob.goto(`${host.url}settings`);
   await expect(bob.getByText("Everything stays on this device.")).toBeVisible();
 

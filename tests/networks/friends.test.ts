@@ -76,13 +76,27 @@ test("a friend who is online gets a letter within seconds", async () => {
   expect(friendOf(ben)?.lastLetter?.state).toBe("delivered");
 });
 
+test("a short code shows the inviter's latest nickname, and a full code works too", async () => {
+  const { open, close, done, code } = await invitedAndAccepted();
+  expect(code).toMatch(/^ana\.[a-z0-9]{25}$/);
+  const ana = await open("ana");
+  await done(ana.setPreferences({ nickname: "Anita" }));
+  await close(ana);
+  const carl = await open("carl");
+  const full = await done(carl.inspectInvitation(code));
+  expect(full.from.nickname).toBe("Anita");
+  expect(await done(carl.acceptInvitation(full.code))).toMatchObject({ name: "ana" });
+});
+
 test("a withdrawn invitation is refused, and makes no friend", async () => {
   const { open, done, during, code } = await invitedAndAccepted();
-  await done((await open("ana")).dismissInvitation(code));
   const carl = await open("carl");
-  expect(await during(carl.acceptInvitation(code))).toMatchObject({
-    refusal: expect.stringContaining("withdrawn"),
-  });
+  const full = await done(carl.inspectInvitation(code));
+  await done((await open("ana")).dismissInvitation(code));
+  for (const withdrawn of [code, full.code])
+    expect(await during(carl.acceptInvitation(withdrawn))).toMatchObject({
+      refusal: expect.stringContaining("withdrawn"),
+    });
   expect(carl.view().friends.all).toEqual([]);
 });
 

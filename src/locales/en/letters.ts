@@ -60,8 +60,8 @@ export const friendNews = {
   pats: (count: number) => ({
     text:
       count === 1
-        ? "A reader patted you"
-        : `${common.countInWords(count).replace(/^./, (first) => first.toUpperCase())} readers patted you`,
-    detail: "on a website that shows your nara",
+        ? "A visitor patted you"
+        : `${common.countInWords(count).replace(/^./, (first) => first.toUpperCase())} visitors patted you`,
+    detail: "just passing by",
   }),
 };

@@ -221,8 +221,10 @@ export const friends = {
     `You have ${most} friends, and there is no room for more. Remove one first.`,
   tooManyInvitations: (most: number) => `You have ${most} open invitations. Withdraw one first.`,
   tooManyMuted: (most: number) => `You have muted ${most} naras. Unmute one first.`,
-  asleep: (name: string) =>
-    `${name} is asleep. Ask when it is awake, or send its person an invitation.`,
+  tooManyRequests: (name: string) =>
+    `${name} has too many friend requests waiting. Try again later, or send an invitation link.`,
+  unknownInvitation:
+    "This invitation has expired or was withdrawn, or the link is incomplete. Ask your friend for a new one.",
   noPerson: (name: string) =>
     `${name} lives on a server, and cannot be asked. If it has a person, send an invitation.`,
   damagedInvitation: "This invitation is incomplete. Ask your friend to send the whole link again.",

@@ -68,8 +68,6 @@ export const profile = {
   lately: "Lately",
   impostor: "Another nara has tried to use this name. Your nara ignores that one.",
   livesElsewhere: "It lives in another village.",
-  onlyFriendsCross:
-    "A crowd is divided into villages, and only friends can write between them. Ask its person for an invitation.",
   notMet: "Your nara has not met it yet. If it says howdy, you will see it here.",
   asleep: "It is asleep now. When it wakes up, your nara can meet it.",
   lastVisit: (ago: string) => `Your nara knew it at your last visit, ${ago}.`,

@@ -1,8 +1,6 @@
-/** Pats that readers give to my nara on other websites. */
+/** Pats that my nara gets on its profile and on other websites. */
 export const readerPats = {
-  none: "Readers can pat your nara, also while it sleeps. You will see here how many did.",
+  none: "Visitors can pat your nara, even while it's asleep. You'll see the count here.",
   total: (count: number) =>
-    count === 1
-      ? "A reader has patted your nara."
-      : `Readers have patted your nara ${count} times.`,
+    `Visitors have patted your nara ${count === 1 ? "once" : `${count} times`}.`,
 };

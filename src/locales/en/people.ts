@@ -5,80 +5,81 @@ import type { Score } from "../../nara/view/view.ts";
 /** How two people become friends. */
 export const inviting = {
   invite: "Invite a friend",
-  introduction: "Send the link, or let your friend scan it. You need not be online together.",
-  bothOnline:
-    "This site has no post office. Invitations, letters and games arrive only while both of you are online.",
-  nicknameHint: "If you like: a name by which your friend knows that it is you.",
-  making: "Making an invitation…",
-  makeNew: "Make an invitation",
-  qrCode: "QR code of the invitation",
-  send: "Share the link",
-  message: (name: string) => `${name} would like to be your friend on nara.`,
-  link: "Link of the invitation",
-  validUntil: (time: string) => `Anybody with this link can accept until ${time}.`,
-  accepted: (count: number) => (count === 1 ? "One has accepted." : `${count} have accepted.`),
+  introduction:
+    "Send the link, or let your friend scan the code. You don't have to be online at the same time.",
+  bothOnline: "On this site, invitations, letters and games only arrive while you're both online.",
+  nicknameHint: "Optional, so your friend knows it's you.",
+  yourName: "Your name",
+  making: "Creating an invitation…",
+  makeNew: "Create an invitation",
+  qrCode: "Invitation QR code",
+  send: "Share link",
+  message: (name: string) => `${name} wants to be your friend on nara.`,
+  link: "Invitation link",
+  validUntil: (time: string) => `Anyone with this link can accept until ${time}.`,
+  accepted: (count: number) =>
+    count === 1 ? "1 person has accepted." : `${count} people have accepted.`,
   withdraw: "Withdraw",
-  withdrawn: "The invitation is withdrawn. Those who have accepted it stay your friends.",
+  withdrawn: "Invitation withdrawn. Anyone who already accepted is still your friend.",
   earlier: "Earlier invitations",
   haveOne: "I have an invitation",
-  invitation: "An invitation",
-  paste: "Paste the whole link that your friend has sent you.",
-  wantsToBeFriends: <Part>(name: Part) => [name, " would like to be your friend."],
-  whatIsThis: "A nara is a small creature that lives in a web page. You have one now, too.",
-  whatFriendsDo: "Friends write each other sealed letters, which wait while the other is away.",
+  invitation: "Invitation",
+  paste: "Paste the link, or the whole message it came in.",
+  opening: "Opening the invitation…",
+  wantsToBeFriends: <Part>(name: Part) => [name, " wants to be your friend."],
+  whatIsThis: "A nara is a small creature that lives in a web page, and now you have one too.",
+  whatFriendsDo: "Friends can send each other sealed letters, even while one of them is away.",
   haveNaraElsewhere:
-    "Do you have a nara in the app or in another browser? Copy the link, and paste it there under “Invite a friend”, “I have an invitation”.",
+    "Already have a nara in the app or another browser? Copy this link and paste it there, under Invite a friend › I have an invitation.",
   accept: "Accept",
   connecting: "Waiting for a connection…",
-  accepting: "Telling your friend…",
+  accepting: "Letting your friend know…",
   decline: "Decline",
 };
 
-const letters = (count: number): string => (count === 1 ? "one letter" : `${count} letters`);
-
 /** What friends do, and what they have done. */
 export const friendship = {
-  friends: { title: "Friends", help: "You can write to them, also while they sleep." },
+  friends: { title: "Friends", help: "You can write to them even while they're asleep." },
   isFriend: "Your friend.",
-  isInvited: "Your friend. It has not heard yet that you accepted.",
+  isInvited: "Your friend, though they haven't heard yet that you accepted.",
   ask: "Ask to be friends",
-  asked: "You have asked. Now its person decides.",
-  withdrawRequest: "Withdraw your request",
-  askWhenAwake: "You can ask it to be friends when it is awake, or send its person a link.",
-  noPerson: "It cannot be your friend or get letters, because no person would read them.",
+  asked: "Request sent.",
+  askedWhileAway: (name: string) => `Request sent. It'll be waiting when ${name}'s back.`,
+  withdrawRequest: "Cancel request",
+  pat: "Pat",
+  patted: (name: string) => `${name} will find out that someone stopped by.`,
   writeLetter: "Write a letter",
-  unread: (count: number) => `${letters(count)} to read`,
-  isAsleep: "It is asleep now.",
-  since: (date: string) => `You have been friends since ${date}.`,
+  unread: (count: number) => `${count} unread`,
+  isAsleep: "They're asleep right now.",
+  since: (date: string) => `Friends since ${date}.`,
   counts: {
-    letter: (mine: number, theirs: number) => `Letters: ${mine} from you, ${theirs} to you.`,
-    wave: (mine: number, theirs: number) => `Waves: ${mine} from you, ${theirs} to you.`,
-    tease: (mine: number, theirs: number) => `Teases: ${mine} from you, ${theirs} to you.`,
+    letter: (mine: number, theirs: number) => `Letters: ${mine} sent, ${theirs} received.`,
+    wave: (mine: number, theirs: number) => `Waves: ${mine} sent, ${theirs} received.`,
+    tease: (mine: number, theirs: number) => `Teases: ${mine} sent, ${theirs} received.`,
   },
-  score: ({ won, lost, drawn }: Score) => `Games: you won ${won}, lost ${lost}, ${drawn} drawn.`,
+  score: ({ won, lost, drawn }: Score) => `Games: ${won} won, ${lost} lost, ${drawn} drawn.`,
   troubles: {
     serverFull: (name: string) =>
-      `The server is full and couldn't update your mailbox, so mail from ${name} may not reach you yet. Your nara will keep trying.`,
-    none: (name: string) =>
-      `This site has no post office. Your mail reaches ${name} only while both of you are online.`,
+      `The server is full, so mail from ${name} may not reach you yet. Your nara will keep trying.`,
+    none: (name: string) => `On this site, mail only reaches ${name} while you're both online.`,
     unreachable: (name: string) =>
-      `The post office cannot be reached now. Your mail for ${name} waits on this device.`,
+      `Can't reach the server. Your mail to ${name} will be sent when you're back online.`,
     "no-mailbox": (name: string) =>
-      `${name} has no mailbox here. Its home is probably another server. Your mail waits on this device, and can arrive only while both of you are online.`,
-    full: (name: string) =>
-      `The mailbox of ${name} is full. Your mail waits on this device until there is room.`,
+      `${name} has no mailbox on this server, so your mail will only arrive while you're both online.`,
+    full: (name: string) => `${name}'s mailbox is full. Your mail will be sent when there's room.`,
     refused: (name: string) =>
-      `${name} does not take your mail. To be friends again, one of you must send a new invitation.`,
+      `${name} isn't accepting your mail. To be friends again, one of you needs to send a new invitation.`,
   },
   mute: "Mute",
   unmute: "Unmute",
   muted: "Muted naras",
-  isMuted: "Muted: you do not see its postcards, its nickname or its requests. It is not told.",
+  isMuted:
+    "Muted. You won't see their postcards, nickname or friend requests, and they won't be told.",
   friendIsMuted:
-    "Muted: you do not see its postcards or its nickname, and its letters arrive silently. It is not told.",
+    "Muted. You won't see their postcards or nickname, and their letters arrive silently. They won't be told.",
   remove: "Remove friend",
   removeWarning: (name: string) =>
-    `This deletes all your letters with ${name} from all your devices, and ${name} can no longer write to you. You cannot undo it.`,
+    `This deletes all your letters with ${name} on all your devices, and ${name} won't be able to write to you. It can't be undone.`,
   confirmRemove: "Remove and delete letters",
-  removed: "You are no longer friends.",
+  removed: "You're no longer friends.",
 };

@@ -48,26 +48,26 @@ export const sync = {
 
 /** A new name, and the way back to replaced naras. */
 export const name = {
-  tooLong: (most: number) => `Use at most ${most} characters.`,
+  tooLong: (most: number) => `Use ${most} characters or fewer.`,
   badName: {
     empty: "Enter a name.",
-    capitals: "Use small letters, digits and hyphens.",
+    capitals: "Use lowercase letters, numbers and hyphens.",
     spaces: "Use hyphens (-) instead of spaces.",
-    hyphenFirst: "Begin with a letter or a digit.",
+    hyphenFirst: "Start with a letter or a number.",
     otherCharacters: "Use only a–z, 0–9 and hyphens (-).",
   },
   whatChanges:
-    "With a new name, your nara gets a new body and a new character. The others meet it as a stranger.",
-  whatStays: "Your other devices, your passkey and your recovery link stay with your old nara.",
+    "A new name gives your nara a new body and a new personality, so nobody will recognise it.",
+  whatStays: "Your other devices, passkey and recovery link stay with your old nara.",
   newName: "New name",
-  newNameHint: "Use small letters, digits and hyphens, like noisy-bear-189.",
+  newNameHint: "Use lowercase letters, numbers and hyphens, like noisy-bear-189.",
   preview: "Preview",
   startOverAs: (name: string) => `Start over as ${name}`,
   undoHint:
-    "You can undo this for a day, but the memories are lost. Your settings and a copy of your album come along.",
+    "You have a day to undo this, but its memories will be gone. Your settings and a copy of your album come with you.",
   replacedNaras: "Replaced naras",
   aboutReplaced:
-    "For a day, you can bring back a nara that was replaced here, but without its memories. If it lives on another device now, it stops there.",
+    "You have a day to bring back a nara you replaced here, without its memories. If it's open on another device, it'll close there.",
   bringBack: (name: string) => `Bring back ${name}`,
   replacedWhen: (ago: string) => `replaced ${ago}`,
 };

@@ -55,7 +55,7 @@ export const friendNews: typeof english.friendNews = {
   wave: "y piensa en ti",
   myTurn: (name) => ({ text: `${name} ha elegido una mano`, detail: "te toca" }),
   pats: (count) => ({
-    text: count === 1 ? "Un lector te acarició" : `${count} lectores te acariciaron`,
-    detail: "en un sitio web que muestra a tu nara",
+    text: count === 1 ? "Una visita te acarició" : `${count} visitas te acariciaron`,
+    detail: "al pasar por aquí",
   }),
 };

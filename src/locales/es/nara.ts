@@ -201,8 +201,10 @@ export const friends: typeof english.friends = {
   tooManyFriends: (most) => `Tienes ${most} amigos y no caben más. Quita uno primero.`,
   tooManyInvitations: (most) => `Tienes ${most} invitaciones abiertas. Retira una primero.`,
   tooManyMuted: (most) => `Has silenciado a ${most} naras. Deja de silenciar a uno primero.`,
-  asleep: (name) =>
-    `${name} duerme. Pregúntale cuando despierte o envía una invitación a su persona.`,
+  tooManyRequests: (name) =>
+    `${name} tiene demasiadas solicitudes pendientes. Inténtalo más tarde o envíale una invitación.`,
+  unknownInvitation:
+    "Esta invitación ha caducado o se ha retirado, o el enlace está incompleto. Pide una nueva.",
   noPerson: (name) =>
     `${name} vive en un servidor y no se le puede preguntar. Si tiene una persona, envíale una invitación.`,
   damagedInvitation:

@@ -57,8 +57,6 @@ export const profile: typeof english.profile = {
   lately: "Últimamente",
   impostor: "Otro nara intentó usar este nombre. Tu nara lo ignora.",
   livesElsewhere: "Vive en otra aldea.",
-  onlyFriendsCross:
-    "Una multitud se reparte en aldeas, y entre ellas solo pueden escribirse los amigos. Pide una invitación a su persona.",
   notMet: "Tu nara todavía no lo conoce. Si dice hola, lo verás aquí.",
   asleep: "Está dormido. Cuando despierte, tu nara podrá conocerlo.",
   lastVisit: (ago) => `Tu nara lo conocía en tu última visita, ${ago}.`,

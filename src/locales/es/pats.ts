@@ -1,9 +1,7 @@
 import type * as english from "../en/pats.ts";
 
 export const readerPats: typeof english.readerPats = {
-  none: "Los lectores pueden acariciar a tu nara, también mientras duerme. Aquí verás cuántos lo hicieron.",
+  none: "Las visitas pueden acariciar a tu nara aunque esté durmiendo. Aquí verás cuántas lo hacen.",
   total: (count) =>
-    count === 1
-      ? "Alguien acarició a tu nara."
-      : `Los lectores acariciaron a tu nara ${count} veces.`,
+    `Las visitas han acariciado a tu nara ${count === 1 ? "una vez" : `${count} veces`}.`,
 };

@@ -49,24 +49,24 @@ export const name: typeof english.name = {
   tooLong: (most) => `Usa ${most} caracteres como máximo.`,
   badName: {
     empty: "Escribe un nombre.",
-    capitals: "Usa minúsculas, cifras y guiones.",
+    capitals: "Usa minúsculas, números y guiones.",
     spaces: "Usa guiones (-) en vez de espacios.",
-    hyphenFirst: "Empieza con una letra o una cifra.",
+    hyphenFirst: "Empieza con una letra o un número.",
     otherCharacters: "Usa solo a–z, 0–9 y guiones (-).",
   },
   whatChanges:
-    "Con otro nombre, tu nara tendrá otro cuerpo y otro carácter. Para los demás será un desconocido.",
+    "Con otro nombre, tu nara tendrá otro cuerpo y otro carácter, así que nadie lo reconocerá.",
   whatStays:
     "Tus otros dispositivos, tu llave de acceso y tu enlace de recuperación seguirán vinculados a tu nara anterior.",
   newName: "Nombre nuevo",
-  newNameHint: "Usa minúsculas, cifras y guiones, como en oso-ruidoso-189.",
+  newNameHint: "Usa minúsculas, números y guiones, como en oso-ruidoso-189.",
   preview: "Vista previa",
   startOverAs: (name) => `Empezar de cero como ${name}`,
   undoHint:
-    "Puedes deshacerlo durante un día, pero los recuerdos se pierden. Te llevas tus ajustes y una copia del álbum.",
+    "Tienes un día para deshacerlo, pero sus recuerdos se perderán. Te llevas tus ajustes y una copia del álbum.",
   replacedNaras: "Naras reemplazados",
   aboutReplaced:
-    "Durante un día puedes recuperar a un nara que se reemplazó aquí, pero sin sus recuerdos. Si ahora vive en otro dispositivo, allí se detiene.",
+    "Tienes un día para recuperar a un nara que hayas reemplazado aquí, aunque sin sus recuerdos. Si está abierto en otro dispositivo, allí se cerrará.",
   bringBack: (name) => `Recuperar a ${name}`,
   replacedWhen: (ago) => `reemplazado ${ago}`,
 };

@@ -13,6 +13,10 @@ import { keySchema, quietHoursSchema, timeSchema, tokenSchema } from "./schemas.
 export const apiLimits = {
   /** Base64 characters of one sealed mail: the longest letter plus the card of its sender. */
   mailBytes: 16_384,
+  /** The same for a friend request, which has no text. */
+  friendRequestBytes: 4096,
+  /** Base64 characters of an encrypted invitation with the longest nickname. */
+  invitationBytes: 2048,
   mailsPerRequest: 10,
   /** Mails that can wait in one mailbox. */
   mailboxSize: 500,
@@ -81,6 +85,8 @@ export const apiMethods = {
           ticket: sha256,
           expiresAtMs: timeSchema,
           revoked: upTo(apiLimits.revokedPerTicket, keySchema),
+          /** For `invitation.read`. */
+          encrypted: v.optional(base64(apiLimits.invitationBytes)),
         }),
       ),
     }),
@@ -102,6 +108,23 @@ export const apiMethods = {
     }),
     result: v.array(v.picklist(sendResults)),
   },
+  /**
+   * Leaves a friend request, even if the recipient has no mailbox. It replaces the caller's earlier one, is
+   * fetched like other mail, and causes no push notification.
+   */
+  "mail.sendFriendRequest": {
+    params: v.object({
+      to: keySchema,
+      id: tokenSchema,
+      sealed: base64(apiLimits.friendRequestBytes),
+    }),
+    result: v.picklist(["sent", "full"]),
+  },
+  /** Returns the encrypted invitation behind a short link. Null if it is unknown, withdrawn or expired. */
+  "invitation.read": {
+    params: v.object({ name: text(255), ticket: sha256 }),
+    result: v.nullable(v.string()),
+  },
   /** Returns waiting mail that is not in `skip`. Fewer than `mailsPerRequest` means that there is no more. */
   "mail.fetch": {
     params: v.object({ skip: slots }),
@@ -109,7 +132,7 @@ export const apiMethods = {
   },
   /** Deletes mail from the caller's mailbox. */
   "mail.acknowledge": { params: v.object({ slots }), result: empty },
-  /** Returns and resets the number of pats from readers of embeds. */
+  /** Returns and resets the number of pats from visitors and from readers of embeds. */
   "pats.take": { params: empty, result: v.number() },
 
   /** Returns the ids of the caller's segments (user-data/replication.ts), and extends their lifetime. */

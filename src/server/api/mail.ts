@@ -3,19 +3,28 @@
  *
  * - A mailbox belongs to a public key. Only the senders that it lists, and the holders of its tickets, can write to it.
  * - The key of a mail is `RECIPIENT SENDER ID`. The last two are its slot.
+ * - Friend requests need no mailbox. Their key is `RECIPIENT request SENDER ID`, so they admit no other mail.
  * - The stored formats are those of version 0.2, whose entries therefore need no migration.
  */
+
 import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
-import type { ApiParams, ApiResult, Notice, SendResult } from "../../nara/base/server-api.ts";
+import type {
+  ApiMethod,
+  ApiParams,
+  ApiResult,
+  Notice,
+  SendResult,
+} from "../../nara/base/server-api.ts";
 import { apiLimits } from "../../nara/base/server-api.ts";
 import { limits } from "../base/limits.ts";
 import { dayOf, growthOf } from "../store/daily-quota.ts";
 import { createKeyQueues } from "../store/key-queues.ts";
 import type { Store, WriteResult } from "../store/store.ts";
 import { decodeJson, encodeJson } from "../store/stored-json.ts";
+import type { DirectoryDeps } from "./directory.ts";
 import type { ApiCaller, ApiHandlers, Correspondent } from "./handler.ts";
 import { currentMonth, responseTo } from "./handler.ts";
 import type { MailNotifications } from "./mail-notifications.ts";
@@ -32,7 +41,7 @@ export interface UnseenMail {
   readonly legacyPush?: string | undefined;
 }
 
-export interface MailDeps {
+export interface MailDeps extends Pick<DirectoryDeps, "ownerOf"> {
   readonly store: Store;
   readonly clock: Pick<Clock, "nowNs">;
   readonly notifications: Pick<MailNotifications, "send">;
@@ -42,7 +51,12 @@ export interface MailDeps {
 }
 
 const keys = v.nullish(v.array(v.string()), []);
-const ticketSchema = v.object({ ticket: v.string(), expires_ms: v.number(), refused: keys });
+const ticketSchema = v.object({
+  ticket: v.string(),
+  expires_ms: v.number(),
+  refused: keys,
+  encrypted: v.optional(v.string()),
+});
 const mailboxSchema = v.object({
   name: v.string(),
   mailbox: v.object({
@@ -58,7 +72,7 @@ type OutgoingMail = ApiParams<"mail.send">["mails"][number];
 
 export function createMailHandlers(
   deps: MailDeps,
-): ApiHandlers<"mailbox.update" | "mail.send" | "mail.fetch" | "mail.acknowledge"> {
+): ApiHandlers<Extract<ApiMethod, `mail${string}` | "invitation.read">> {
   const { store, clock, notifications } = deps;
   const mailboxes = store.table({ name: "mailboxes", ...limits.store.mailboxes });
   const mails = store.table({ name: "mail", ...limits.store.mail });
@@ -66,11 +80,12 @@ export function createMailHandlers(
   const { inOrder } = createKeyQueues();
 
   const storeMail = async (
-    { key: sender, quota }: ApiCaller,
+    caller: ApiCaller,
     { to, id, ticket, sealed }: OutgoingMail,
     { mailbox }: StoredMailbox,
   ): Promise<WriteResult | "rejected"> => {
     const nowMs = msOf(clock.nowNs());
+    const sender = caller.key;
     const listed = new Set(mailbox.senders);
     const hasTicket = mailbox.tickets.some(
       (held) => held.ticket === ticket && held.expires_ms > nowMs && !held.refused.includes(sender),
@@ -86,8 +101,24 @@ export function createMailHandlers(
       waitingFrom.filter((key) => key === sender).length >= limits.post.sender ||
       (!listed.has(sender) &&
         waitingFrom.filter((key) => !listed.has(key)).length >= limits.post.invited);
-    if (isFull) return "full";
-    const value = encodeJson({ slot, sealed, left_ms: nowMs });
+    return isFull ? "full" : writeMail(caller, to, slot, sealed);
+  };
+
+  const storeFriendRequest = async (
+    caller: ApiCaller,
+    { to, id, sealed }: ApiParams<"mail.sendFriendRequest">,
+  ): Promise<WriteResult> => {
+    const slot = `request ${caller.key} ${id}`;
+    const waiting = (await mails.list(`${to} `)).filter((key) => key.startsWith(`${to} request `));
+    if (waiting.includes(`${to} ${slot}`)) return "exists";
+    const earlier = waiting.find((key) => key.includes(` ${caller.key} `));
+    if (earlier === undefined && waiting.length >= limits.post.friendRequests) return "full";
+    if (earlier !== undefined && !(await deleteMail(caller, earlier))) return "failed";
+    return writeMail(caller, to, slot, sealed);
+  };
+
+  const writeMail = ({ quota }: ApiCaller, to: string, slot: string, sealed: string) => {
+    const value = encodeJson({ slot, sealed, left_ms: msOf(clock.nowNs()) });
     return quota.write("mail", growthOf(undefined, value), () =>
       mails.create(`${to} ${slot}`, value),
     );
@@ -112,10 +143,11 @@ export function createMailHandlers(
   return {
     async "mailbox.update"({ senders, muted, tickets: current }, caller) {
       const { key, name, quota } = caller;
-      const tickets = current.map(({ ticket, expiresAtMs, revoked }) => ({
+      const tickets = current.map(({ ticket, expiresAtMs, revoked, encrypted }) => ({
         ticket,
         expires_ms: expiresAtMs,
         refused: revoked,
+        encrypted,
       }));
       // The value changes once a month, so that an otherwise identical update renews the entry.
       const month = currentMonth(clock);
@@ -134,7 +166,7 @@ export function createMailHandlers(
       const recipients = new Map<string, UnseenMail | undefined>();
       for (const mail of params.mails) {
         const stored = await mailboxes.get(mail.to);
-        if (!caller.mayRequest(1 + (stored?.length ?? 0) / limits.api.perRequestBytes)) break;
+        if (!caller.mayRequest(costOf(stored))) break;
         const mailbox = decodeJson(mailboxSchema, stored);
         const result = mailbox && (await inOrder(mail.to, () => storeMail(caller, mail, mailbox)));
         if (result === "failed") break;
@@ -147,6 +179,25 @@ export function createMailHandlers(
       }
       for (const [to, unseen] of recipients) caller.waitUntil(announce(to, unseen));
       return results.length === params.mails.length ? accept(results) : refuse("unavailable");
+    },
+
+    async "mail.sendFriendRequest"(request, caller) {
+      if (!caller.mayRequest(limits.cost.lookUp)) return refuse("unavailable");
+      const result = await inOrder(request.to, () => storeFriendRequest(caller, request));
+      if (result === "failed") return refuse("unavailable");
+      if (result === "full") return accept("full");
+      caller.waitUntil(notifications.send(request.to));
+      return accept("sent");
+    },
+
+    async "invitation.read"({ name, ticket }, caller) {
+      const key = await deps.ownerOf(name);
+      const stored = key === undefined ? undefined : await mailboxes.get(key);
+      if (!caller.mayRequest(limits.cost.lookUp + costOf(stored))) return refuse("unavailable");
+      const held = decodeJson(mailboxSchema, stored)?.mailbox.tickets.find(
+        (other) => other.ticket === ticket && other.expires_ms > msOf(clock.nowNs()),
+      );
+      return accept(held?.encrypted ?? null);
     },
 
     async "mail.fetch"({ skip }, { key: owner }) {
@@ -168,6 +219,10 @@ export function createMailHandlers(
     },
   };
 }
+
+/** Parsing a large mailbox counts as several requests. */
+const costOf = (mailbox: Uint8Array | undefined): number =>
+  1 + (mailbox?.length ?? 0) / limits.api.perRequestBytes;
 
 /** Returns undefined if the mail must not cause a push notification. */
 function toUnseenMail(

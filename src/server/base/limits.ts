@@ -183,6 +183,8 @@ export const limits = {
     sender: 50,
     /** From all who have an invitation, and whom the nara does not know yet. */
     invited: 100,
+    /** Friend requests, which anybody can send. Each sender has at most one. */
+    friendRequests: 5,
   },
   /** Notifications, which go to the push services of browsers. */
   push: {
@@ -231,7 +233,7 @@ export const limits = {
     backup: { keptMs: 3650 * dayMs, maxEntries: 10_000 },
     /** The same for all other villages. */
     villageBackups: { keptMs: 90 * dayMs, maxEntries: 200_000 },
-    /** Who may write to a nara, after it was last here. Each has up to 210 KB. */
+    /** Who may write to a nara, after it was last here. Each has up to 256 KB. */
     mailboxes: { keptMs: userDataMs, maxEntries: 150_000 },
     /** Sealed mail between friends, with up to 16 KB each. */
     mail: { keptMs: 30 * dayMs, maxEntries: 200_000 },

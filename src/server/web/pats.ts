@@ -1,5 +1,5 @@
 /**
- * Counts the pats that readers give to embedded naras, until their owners collect them through the server API
+ * Counts the pats that naras get in embeds and on their profiles, until their owners collect them through the server API
  * (docs/explanation/embedding.md).
  *
  * `POST /embed/NAME/pat` answers 204, or 404 if no resident has met the nara. The answer does not wait for

@@ -1,18 +1,30 @@
 /** Entry of the page: connects to the host and renders the page. */
 import { render } from "solid-js/web";
+import { findInvitationCode, withDecodedHash } from "../../shared/invitation-code.ts";
 import { connectToHost } from "../../worker/connect.ts";
 import { ownWorker } from "../../worker/worker-names.ts";
-import { isIosApp } from "../base/installer.ts";
+import { isInAppBrowser, isIosApp } from "../base/installer.ts";
+import { readLastLooks } from "../base/last-looks.ts";
 import { preferredLanguage, translateDocument } from "../base/page-language.ts";
+import { createPageValues } from "../base/page-values.ts";
 import { isSignInAddress } from "../features/devices/sign-in-link.ts";
-import { codeIn } from "../features/friends/invitation-link.ts";
 import { App } from "./app.tsx";
 
-void translateDocument(window, preferredLanguage(window)).then((catalogue) => {
+const address = withDecodedHash(location.href);
+if (address !== location.href) history.replaceState(history.state, "", address);
+
+void translateDocument(window, preferredLanguage(window)).then(async (catalogue) => {
   const root = document.getElementById("page");
   if (root === null) return;
+  const { language } = catalogue;
   const bringsNara = isSignInAddress() || isIosApp(window);
-  const host = connectToHost(ownWorker, bringsNara, catalogue.language, codeIn(location.hash));
+  const hasNara = readLastLooks(createPageValues(window)) !== undefined;
+  if (!hasNara && !isIosApp(window) && isInAppBrowser(navigator.userAgent)) {
+    // If the script fails to load, the nara is born here.
+    const screen = await import("./in-app-browser.tsx").catch(() => undefined);
+    await screen?.suggestRealBrowser(root, language);
+  }
+  const host = connectToHost(ownWorker, bringsNara, language, findInvitationCode(location.hash));
   root.replaceChildren();
   render(() => <App host={host} catalogue={catalogue} />, root);
 });

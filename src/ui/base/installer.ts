@@ -59,6 +59,15 @@ export const createInstaller = (page: Window): Installer => {
  */
 export const isIosApp = (page: Window): boolean => isIos(page) && isStandalone(page);
 
+/**
+ * Whether the page is open inside another app, such as Instagram. Android marks a WebView with `wv`. On iOS, a
+ * web view lacks the `Safari` token, and so does an installed app. Other apps add their own name.
+ */
+export const isInAppBrowser = (userAgent: string): boolean =>
+  /; wv\)|FBAN|FB_IAB|Instagram|musical_ly|Bytedance|Snapchat|LinkedInApp|MicroMessenger| Line\/|\(iP(?!.*Safari)/.test(
+    userAgent,
+  );
+
 const isStandalone = (page: Window): boolean =>
   page.matchMedia("(display-mode: standalone)").matches;
 

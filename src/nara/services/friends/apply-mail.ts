@@ -44,7 +44,12 @@ export function applyMail(mail: Mail, context: MailContext): boolean {
   if (content.type === "ask") {
     if (isMuted(userData, from.key)) return false;
     const others = listRequests(userData).filter((request) => request.from.key !== from.key);
-    const request = { from, secret: content.secret, expiresAtMs: content.expiresAtMs };
+    // A nickname is free text, which a stranger must not be able to deliver.
+    const request = {
+      from: { ...from, nickname: "" },
+      secret: content.secret,
+      expiresAtMs: content.expiresAtMs,
+    };
     transaction.set(friendRequests, "all", [...others, request].slice(-maxRequests));
     return false;
   }

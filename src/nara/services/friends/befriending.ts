@@ -18,9 +18,15 @@ import {
   verifyCard,
 } from "./contacts.ts";
 import { type Conversations, messageRecordId, messages } from "./conversations.ts";
-import { type InvitationView, invitationView } from "./friends-view.ts";
-import { type Invitation, readInvitation } from "./invitation.ts";
-import { invitationLastsMs, maxFriends, maxInvitations } from "./limits.ts";
+import { type InvitationView, invitationView, ownInvitationView } from "./friends-view.ts";
+import {
+  decryptInvitation,
+  type Invitation,
+  parseCode,
+  parseFullCode,
+  ticketOf,
+} from "./invitation.ts";
+import { invitationLastsMs, maxFriends, maxInvitations, requestLastsMs } from "./limits.ts";
 import { type NaraCard, newToken } from "./mail.ts";
 import type { Mailbox } from "./mailbox.ts";
 import type { MailOutbox } from "./outbox.ts";
@@ -36,7 +42,7 @@ export interface BefriendingDeps {
 const serverTimeoutMs = 8000;
 
 export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps) {
-  const { userData } = nara;
+  const { userData, server } = nara;
   const { conversations, mailbox, outbox, myCard } = deps;
   const texts = () => nara.texts().friends;
   const nowMs = (): number => msOf(nara.clock.nowNs());
@@ -54,8 +60,11 @@ export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps)
   };
 
   /** Fails unless the server knows the ticket. Otherwise its holder would be told that it was withdrawn. */
-  const createInvitation = async (askedKey?: string): Promise<Outcome<Invitation>> => {
-    const [secret, expiresAtMs] = [newToken(nara.random), nowMs() + invitationLastsMs];
+  const createInvitation = async (
+    lastsMs: number,
+    askedKey?: string,
+  ): Promise<Outcome<Invitation>> => {
+    const [secret, expiresAtMs] = [newToken(nara.random), nowMs() + lastsMs];
     const stored = await userData.transact((transaction) => {
       const open = listOpenInvitations(userData, nowMs());
       const replaced = open.find((other) => askedKey !== undefined && other.askedKey === askedKey);
@@ -73,29 +82,48 @@ export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps)
   };
 
   const invite = async (): Promise<Outcome<InvitationView>> => {
-    const created = await createInvitation();
-    return created.ok ? accept(invitationView(created.value)) : created;
+    const created = await createInvitation(invitationLastsMs);
+    return created.ok ? accept(ownInvitationView(created.value, mailbox)) : created;
   };
 
   const askToBeFriends = async (name: string): Promise<Outcome<void>> => {
-    const neighbour = nara.neighbours().find((other) => other.name === name);
-    const key = nara.keyring.keyOf(name);
-    if (neighbour?.life.online !== "ONLINE" || key === undefined)
-      return refuse(texts().asleep(name));
-    // Go naras would log a warning about the unknown message.
-    if (!neighbour.status.flair.includes(browserBadge)) return refuse(texts().noPerson(name));
-    const created = await createInvitation(key);
+    const { refusals } = nara.texts();
+    const flair = nara.neighbours().find((other) => other.name === name)?.status.flair;
+    if (flair && !flair.includes(browserBadge)) return refuse(texts().noPerson(name));
+    // The directory also knows the naras that are asleep or live in another village.
+    const owners = await server.request("directory.owners", { names: [name] });
+    if (!owners.ok && server.state() !== "unsupported") return refuse(refusals.notConnected);
+    const key = owners.ok ? owners.value[0]?.publicKey : nara.keyring.keyOf(name);
+    if (key === undefined || key === nara.me.publicKey) return refuse(refusals.cannotReach(name));
+    const created = await createInvitation(requestLastsMs, key);
     if (!created.ok) return created;
     const { secret, expiresAtMs } = created.value;
-    const hasArrived = await outbox.sendDirect({ key, name }, { type: "ask", secret, expiresAtMs });
-    return hasArrived
-      ? accept(undefined)
-      : abandon(secret, nara.texts().refusals.cannotReach(name));
+    const result = await outbox.sendRequest({ key, name }, { type: "ask", secret, expiresAtMs });
+    if (result === "sent") return accept(undefined);
+    return abandon(
+      secret,
+      result === "full" ? texts().tooManyRequests(name) : refusals.cannotReach(name),
+    );
+  };
+
+  /** Fetches the rest of a short code from the server. */
+  const resolveCode = async (code: string): Promise<Outcome<Invitation>> => {
+    const full = parseFullCode(code);
+    if (full !== undefined) return accept(full);
+    const reference = parseCode(code);
+    if (reference === undefined || server.state() === "unsupported")
+      return refuse(texts().damagedInvitation);
+    const { name, secret } = reference;
+    const stored = await server.request("invitation.read", { name, ticket: ticketOf(secret) });
+    if (!stored.ok) return refuse(nara.texts().refusals.notConnected);
+    const invitation = stored.value === null ? undefined : decryptInvitation(stored.value, secret);
+    return invitation === undefined ? refuse(texts().unknownInvitation) : accept(invitation);
   };
 
   const validateInvitation = async (code: string): Promise<Outcome<Invitation>> => {
-    const invitation = readInvitation(code.trim());
-    if (invitation === undefined) return refuse(texts().damagedInvitation);
+    const resolved = await resolveCode(code);
+    if (!resolved.ok) return resolved;
+    const invitation = resolved.value;
     const { from, expiresAtMs } = invitation;
     if (from.key === nara.me.publicKey) return refuse(texts().ownInvitation);
     if (expiresAtMs <= nowMs()) return refuse(texts().expiredInvitation);
@@ -136,11 +164,12 @@ export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps)
   };
 
   const dismissInvitation = async (code: string): Promise<Outcome<void>> => {
-    const invitation = readInvitation(code);
-    if (invitation === undefined) return refuse(texts().damagedInvitation);
+    const secret = parseCode(code)?.secret;
+    if (secret === undefined) return refuse(texts().damagedInvitation);
     const stored = await userData.update((transaction) => {
-      deleteRequestFrom(userData, transaction, invitation.from.key);
-      withdraw(transaction, invitation.secret);
+      const sender = parseFullCode(code)?.from;
+      if (sender !== undefined) deleteRequestFrom(userData, transaction, sender.key);
+      withdraw(transaction, secret);
     });
     await waitAtMost(nara, serverTimeoutMs, mailbox.update());
     return stored;
@@ -150,7 +179,7 @@ export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps)
   return {
     /** Creates a code for a link. Everybody who has it can accept, until it expires or is dismissed. */
     invite: command({ takes: [], sends: true, run: invite }),
-    /** Sends an invitation to a neighbour who is online. It appears in that nara's `requests`. */
+    /** Sends an invitation to one nara, which may be asleep. It appears in that nara's `requests`. */
     askToBeFriends: command({ takes: [shortText], sends: true, run: askToBeFriends }),
     /** Verifies an invitation and says who it is from, without changing anything. */
     inspectInvitation: command({ takes: [code], sends: false, run: inspectInvitation }),

@@ -38,7 +38,7 @@ export const friendRequests = collection("friend-requests", v.array(invitationSc
 });
 
 export const patsSchema = v.object({
-  /** The latest pats from readers of embeds, oldest first. */
+  /** The latest pats from visitors and from readers of embeds, oldest first. */
   pats: v.array(v.object({ atMs: timeSchema, count: v.number(), isRead: v.boolean() })),
   patCount: v.number(),
 });

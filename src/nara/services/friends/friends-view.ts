@@ -21,7 +21,7 @@ import {
 } from "./conversations.ts";
 import type { FarFriend, FarFriends } from "./far-friends.ts";
 import { type FriendGame, findCurrentGame, type GameRecord, listGames, noScore } from "./games.ts";
-import { codeOf, type Invitation } from "./invitation.ts";
+import { fullCodeOf, type Invitation, shortCodeOf } from "./invitation.ts";
 import type { NaraCard } from "./mail.ts";
 import type { Mailbox, PostOfficeState } from "./mailbox.ts";
 
@@ -167,9 +167,15 @@ const gameEntry = ({ game, lastMove, score }: GameRecord): GameEntry => ({
 });
 
 export const invitationView = (invitation: Invitation): InvitationView => ({
-  code: codeOf(invitation),
+  code: fullCodeOf(invitation),
   from: copyOf(invitation.from),
   expiresAtMs: invitation.expiresAtMs,
+});
+
+/** An invitation of this nara. A short code needs a server that stores the rest. */
+export const ownInvitationView = (invitation: Invitation, mailbox: Mailbox): InvitationView => ({
+  ...invitationView(invitation),
+  ...(mailbox.state() !== "none" && { code: shortCodeOf(invitation) }),
 });
 
 /** The page updates its view in place, so no two parts of the view may share an object. */
@@ -224,7 +230,7 @@ export function friendsView(sources: ViewSources): FriendsView {
   return {
     all,
     invitations: listOpenInvitations(userData, nowMs).map((invitation) => ({
-      ...invitationView({ ...invitation, from: myCard() }),
+      ...ownInvitationView({ ...invitation, from: myCard() }, mailbox),
       askedKey: invitation.askedKey,
       acceptedCount: invitation.redeemedBy.length,
     })),

@@ -65,7 +65,7 @@ export const createFriends = ({ sync, looks, isReadOnly }: FriendsDeps) =>
     });
     const conversations = indexConversations(userData);
     const farFriends = followFarFriends(nara);
-    const mailbox = createMailbox(nara, sync);
+    const mailbox = createMailbox(nara, sync, myCard);
     const outbox = createOutbox(nara, { mailbox, conversations, myCard, isReadOnly });
     const inbox = createInbox(nara, {
       sync,

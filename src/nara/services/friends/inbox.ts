@@ -97,7 +97,7 @@ export function createInbox(nara: ServiceContext, deps: InboxDeps): MailInbox {
     // This also pulls the user data, which may contain the sender or the invitation.
     const state = await mailbox.update();
     if (state === "unreachable") return false;
-    if (state === "none" || !mailbox.isInUse()) return true;
+    if (state === "none") return true;
     for (let count = 0; count < apiLimits.mailboxSize; count += apiLimits.mailsPerRequest) {
       const page = await server.request("mail.fetch", { skip: slotsOf(unacknowledged.values()) });
       if (!page.ok) return false;

@@ -11,3 +11,5 @@ export const maxRequests = 20;
 export const maxMuted = 500;
 
 export const invitationLastsMs = 7 * 86_400_000;
+/** As long as the server stores mail for a recipient who is away. */
+export const requestLastsMs = 30 * 86_400_000;

@@ -8,7 +8,8 @@ import { createBackgroundTask } from "../../runtime/background-task.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { SyncService } from "../user-data/sync.ts";
 import { friendships, invitations, isMuted, listFriends, listOpenInvitations } from "./contacts.ts";
-import { ticketOf } from "./invitation.ts";
+import { encryptInvitation, ticketOf } from "./invitation.ts";
+import type { NaraCard } from "./mail.ts";
 
 /**
  * | state | meaning |
@@ -21,8 +22,6 @@ import { ticketOf } from "./invitation.ts";
 export type PostOfficeState = "open" | "full" | "unreachable" | "none";
 
 export interface Mailbox {
-  /** False until the user has made or accepted an invitation. */
-  isInUse(): boolean;
   /** Sends the list if it has changed. Failures are retried in the background. */
   update(): Promise<PostOfficeState>;
   /** The server may have lost the list, so the next update sends it again. */
@@ -31,11 +30,16 @@ export interface Mailbox {
   stop(): void;
 }
 
-export function createMailbox(nara: ServiceContext, sync: SyncService): Mailbox {
+export function createMailbox(
+  nara: ServiceContext,
+  sync: SyncService,
+  myCard: () => NaraCard,
+): Mailbox {
   const { userData, server } = nara;
   let lastResult: Exclude<PostOfficeState, "none"> = "open";
   let sentJson: string | undefined;
 
+  /** A user who has never made or accepted an invitation gets no mailbox on the server. */
   const isInUse = (): boolean =>
     userData.ids(friendships).length > 0 || userData.ids(invitations).length > 0;
 
@@ -43,10 +47,14 @@ export function createMailbox(nara: ServiceContext, sync: SyncService): Mailbox 
     const friends = listFriends(userData).slice(0, apiLimits.senders);
     const senders = friends.map(({ card }) => card.key);
     const tickets = listOpenInvitations(userData, msOf(nara.clock.nowNs()))
-      .map(({ secret, expiresAtMs, redeemedBy }) => ({
+      .map(({ secret, expiresAtMs, askedKey, redeemedBy }) => ({
         ticket: ticketOf(secret),
         expiresAtMs,
         revoked: redeemedBy.filter((key) => !senders.includes(key)),
+        encrypted:
+          askedKey === undefined
+            ? encryptInvitation({ from: myCard(), secret, expiresAtMs })
+            : undefined,
       }))
       // An invitation that has brought this many unwanted senders stops working.
       .filter(({ revoked }) => revoked.length <= apiLimits.revokedPerTicket)
@@ -78,7 +86,6 @@ export function createMailbox(nara: ServiceContext, sync: SyncService): Mailbox 
     ];
 
   return {
-    isInUse,
     update: () => task.run().then(state),
     invalidate() {
       sentJson = undefined;

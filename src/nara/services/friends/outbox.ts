@@ -31,8 +31,8 @@ export interface MailOutbox {
   /** Sends everything that is due. Failures are retried in the background. */
   flush(): Promise<unknown>;
   sendReceipt(friendKey: string, messageId: string): void;
-  /** Sends once, to a nara that is online. Resolves with whether it has responded. */
-  sendDirect(to: Recipient, content: Mail["content"]): Promise<boolean>;
+  /** Sends a friend request once: directly to a neighbour who responds, and otherwise through the server. */
+  sendRequest(to: Recipient, content: Mail["content"]): Promise<"sent" | "full" | "unreachable">;
   heardFrom(friendKey: string): void;
   reconnected(): void;
   stop(): void;
@@ -92,11 +92,24 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps): MailOutbox
 
   /** Anybody can forge an invitation from a Go nara, which would log warnings about unknown messages. */
   const acceptsDirectMail = ({ card, secret }: Friend): boolean =>
-    isOnlineHere(nara, card) &&
-    (secret === undefined ||
-      nara
-        .neighbours()
-        .some(({ name, status }) => name === card.name && status.flair.includes(browserBadge)));
+    isOnlineHere(nara, card) && (secret === undefined || isInBrowser(card));
+  const isInBrowser = (to: Recipient): boolean =>
+    nara
+      .neighbours()
+      .some(({ name, status }) => name === to.name && status.flair.includes(browserBadge));
+
+  const sendRequest: MailOutbox["sendRequest"] = async (to, content) => {
+    const mail = compose(to.key, content);
+    if (isOnlineHere(nara, to) && isInBrowser(to) && (await callDirectly(to, mail))) return "sent";
+    const sealed = await seal(to.key, mail);
+    if (sealed === undefined) return "unreachable";
+    const response = await server.request("mail.sendFriendRequest", {
+      to: to.key,
+      id: mail.id,
+      sealed,
+    });
+    return response.ok ? response.value : "unreachable";
+  };
 
   /** @returns one result for each mail; undefined if the server has not responded */
   const sendToServer = async ({ card, secret }: Friend, batch: readonly Outgoing[]) => {
@@ -197,7 +210,7 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps): MailOutbox
       owedReceipts.set(friendKey, (owedReceipts.get(friendKey) ?? new Set()).add(messageId));
       void task.run();
     },
-    sendDirect: (to, content) => callDirectly(to, compose(to.key, content)),
+    sendRequest,
     heardFrom(key) {
       forgetAttempts(({ friendKey, result }) => friendKey === key && result !== "sent");
       // Mail often arrives in bursts, and the receipts for some of these messages may be among it.

@@ -1,7 +1,9 @@
-/** The sheet that the link of an invitation opens. Without a code in the address, it asks for the link. */
+/** The sheet that the link of an invitation opens. Without a valid code in the address, it asks for the link. */
+
 import { useLocation } from "@solidjs/router";
-import { createSignal, onCleanup, Show } from "solid-js";
+import { createEffect, createSignal, onCleanup, Show } from "solid-js";
 import type { InvitationView } from "../../../nara/view/view.ts";
+import { findInvitationCode } from "../../../shared/invitation-code.ts";
 import { askNara } from "../../base/ask-nara.ts";
 import { subjectOf } from "../../base/friend-names.ts";
 import { useViews } from "../../base/navigation.tsx";
@@ -12,19 +14,51 @@ import { Creature } from "../../components/creature/creature.tsx";
 import { Dialog } from "../../components/dialog.tsx";
 import { createSettingChanges, TextField } from "../../components/fields.tsx";
 import { CardName } from "./card-name.tsx";
-import { codeIn, linkOfInvitation } from "./invitation-link.ts";
+import { linkOfInvitation } from "./invitation-link.ts";
 import "./friends.css";
 
 const retryDelayMs = 5000;
 
 export const Accept = () => {
+  const { view } = usePage().client;
   const texts = useTexts("inviting");
+  const { notConnected } = useTexts("refusals");
   const location = useLocation();
   const [pasted, setPasted] = createSignal("");
-  const code = (): string => codeIn(location.hash || pasted());
+  const code = () => findInvitationCode(pasted() || location.hash);
+  const [hasFailed, setFailed] = createSignal(false);
+
+  const Inspected = (props: { readonly code: string }) => {
+    // The server verifies the inviter, so the request is repeated until it gets through.
+    const [attempt, setAttempt] = createSignal(0);
+    const { value, trouble } = askNara("inspectInvitation", (): [string] => [props.code], {
+      again: () => [view.friends.postOffice, attempt()],
+    });
+    const isConnecting = (): boolean => trouble() === notConnected;
+    const error = () => !isConnecting() && trouble();
+    createEffect(() => error() && setFailed(true));
+    const timer = setInterval(() => isConnecting() && setAttempt(attempt() + 1), retryDelayMs);
+    onCleanup(() => clearInterval(timer));
+    return (
+      <>
+        <Show when={!error() && !value()}>
+          <p role="status">{isConnecting() ? texts.connecting : texts.opening}</p>
+        </Show>
+        <Show when={error()}>
+          <p class="notice" role="alert">
+            {error()}
+          </p>
+        </Show>
+        <Show when={value()}>
+          {(invitation) => <Offer invitation={invitation()} link={linkOfInvitation(props.code)} />}
+        </Show>
+      </>
+    );
+  };
+
   return (
     <Dialog id="accept" class="invitation" title={texts.invitation}>
-      <Show when={location.hash === ""}>
+      <Show when={findInvitationCode(location.hash) === undefined || hasFailed()}>
         <TextField label={texts.link} hint={texts.paste} value={pasted()} onInput={setPasted} />
       </Show>
       <Show when={code()} keyed>
@@ -34,34 +68,7 @@ export const Accept = () => {
   );
 };
 
-const Inspected = (props: { readonly code: string }) => {
-  const { view } = usePage().client;
-  const texts = useTexts("inviting");
-  const { notConnected } = useTexts("refusals");
-  // The server verifies the inviter, so the request is repeated until it gets through.
-  const [attempt, setAttempt] = createSignal(0);
-  const { value, trouble } = askNara("inspectInvitation", (): [string] => [props.code], {
-    again: () => [view.friends.postOffice, attempt()],
-  });
-  const isConnecting = (): boolean => trouble() === notConnected;
-  const timer = setInterval(() => isConnecting() && setAttempt(attempt() + 1), retryDelayMs);
-  onCleanup(() => clearInterval(timer));
-  return (
-    <>
-      <Show when={isConnecting() && !value()}>
-        <p role="status">{texts.connecting}</p>
-      </Show>
-      <Show when={!isConnecting() && trouble()}>
-        <p class="notice" role="alert">
-          {trouble()}
-        </p>
-      </Show>
-      <Show when={value()}>{(invitation) => <Offer invitation={invitation()} />}</Show>
-    </>
-  );
-};
-
-const Offer = (props: { readonly invitation: InvitationView }) => {
+const Offer = (props: { readonly invitation: InvitationView; readonly link: string }) => {
   const { client, flags } = usePage();
   const texts = useTexts("inviting");
   const { replace } = useViews();
@@ -81,6 +88,7 @@ const Offer = (props: { readonly invitation: InvitationView }) => {
     event.preventDefault();
     if (!isConnected() || answer.busy() || naming.answer.busy()) return;
     if (nickname() !== "" && !(await naming.setPreferences({ nickname: nickname() }))) return;
+    if (lacksNickname) flags.set("name-asked", true);
     const asked = client.ask("acceptInvitation", [props.invitation.code]);
     const friend = await answer.waitFor(asked, texts.accepting);
     // This also removes the secret from the address and from the history.
@@ -96,7 +104,7 @@ const Offer = (props: { readonly invitation: InvitationView }) => {
       <form onSubmit={accept}>
         <Show when={lacksNickname}>
           <TextField
-            label={useTexts("settings").nickname}
+            label={texts.yourName}
             hint={texts.nicknameHint}
             value={nickname()}
             onInput={setNickname}
@@ -114,7 +122,7 @@ const Offer = (props: { readonly invitation: InvitationView }) => {
       {/* A phone may open a link in another browser than the one in which the person's nara lives. */}
       <Show when={!flags.has("birth-shown")}>
         <p class="help">
-          {texts.haveNaraElsewhere} <CopyButton text={linkOfInvitation(props.invitation.code)} />
+          {texts.haveNaraElsewhere} <CopyButton text={props.link} />
         </p>
       </Show>
     </>

@@ -27,13 +27,13 @@ export const Invite = () => {
   const lacksNickname = client.view.preferences.nickname === "";
   const naming = createSettingChanges();
   const [nickname, setNickname] = createSignal("");
-  /** It is saved at once, because the link beside it must contain it. */
+  /** It is saved at once, because the link beside it may be shared at any moment. */
   const changeNickname = (typed: string): void => {
     setNickname(typed);
     void naming.setPreferences({ nickname: typed });
   };
   const links = () => view.friends.invitations.filter(({ askedKey }) => askedKey === undefined);
-  // The code changes with the nickname, so the time of expiry identifies an invitation.
+  // A full code changes with the nickname, so the time of expiry identifies an invitation.
   const [shownExpiryMs, setShownExpiryMs] = createSignal<number>();
   // A used one is not offered again, because a removed friend cannot use it twice.
   const unused = () =>
@@ -78,7 +78,7 @@ export const Invite = () => {
       </p>
       <Show when={lacksNickname}>
         <TextField
-          label={useTexts("settings").nickname}
+          label={texts.yourName}
           hint={texts.nicknameHint}
           value={nickname()}
           onInput={changeNickname}

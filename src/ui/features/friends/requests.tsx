@@ -2,14 +2,14 @@
 import { For, Show } from "solid-js";
 import type { InvitationView } from "../../../nara/view/view.ts";
 import { subjectOf } from "../../base/friend-names.ts";
-import { useViews } from "../../base/navigation.tsx";
+import { Link, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
 import { CardName } from "./card-name.tsx";
 
 export const Requests = (props: { readonly requests: readonly InvitationView[] }) => {
-  const { client } = usePage();
+  const { client, names } = usePage();
   const texts = useTexts("inviting");
   const { open } = useViews();
   const answer = createAnswer();
@@ -25,7 +25,16 @@ export const Requests = (props: { readonly requests: readonly InvitationView[] }
         {(request) => (
           <div class="notice friend-request">
             <Creature looks={request.from} />
-            <p>{texts.wantsToBeFriends(<CardName card={request.from} />)}</p>
+            <p>
+              {texts.wantsToBeFriends(
+                <Link view="nara" subject={request.from.name}>
+                  {/* A request has no nickname, but that of a neighbour is on the hill anyway. */}
+                  <CardName
+                    card={{ ...request.from, nickname: names.nicknameOf(request.from.name) }}
+                  />
+                </Link>,
+              )}
+            </p>
             <div class="buttons">
               <button type="button" class="primary" onClick={() => void accept(request)}>
                 {texts.accept}

@@ -7,7 +7,7 @@ test("a bad name is refused with the reason", () => {
   expect(nameError(texts, "0")).toBeUndefined();
   expect(nameError(texts, "")).toBeDefined();
   expect(nameError(texts, "-bear")).toBeDefined();
-  expect(nameError(texts, "Bear")).toMatch(/small letters/);
+  expect(nameError(texts, "Bear")).toMatch(/lowercase letters/);
   expect(nameError(texts, "noisy bear")).toMatch(/spaces/);
   expect(nameError(texts, "bär")).toBeDefined();
   expect(nameError(texts, "b".repeat(63))).toBeUndefined();

@@ -42,5 +42,5 @@ test("a game waits for my hand, and then tells only its end", () => {
 
 test("the pats of one day are added up", () => {
   const pats = [1, 2].map((count) => ({ atMs: count, count, isRead: false }));
-  expect(told({ pats })).toEqual([expect.stringMatching(/^Three readers patted you/)]);
+  expect(told({ pats })).toEqual([expect.stringMatching(/^Three visitors patted you/)]);
 });

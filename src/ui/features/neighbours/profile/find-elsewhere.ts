@@ -5,7 +5,8 @@ import type { PageContext } from "../../../base/page-context.ts";
 import { addressOfFrame } from "../../../components/embed-line.ts";
 
 interface FoundNara
-  extends Pick<EmbeddedNara, "name" | "id" | "aura" | "personality" | "isOnline" | "village"> {
+  extends Pick<EmbeddedNara, "name" | "id" | "aura" | "personality" | "isOnline" | "village">,
+    Partial<Pick<EmbeddedNara, "publicKey" | "flair">> {
   /** The end of the last visit, if only that one knows the nara. */
   readonly seenAtMs?: number | undefined;
 }

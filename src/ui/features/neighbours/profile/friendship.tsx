@@ -1,6 +1,6 @@
-/** The parts of a nara's page that are about friendship: how it begins, what friends do, and how it ends. */
+/** The parts of a nara's page that are about friendship: what friends do, and how it ends. */
 
-import { createSignal, Match, Show, Switch } from "solid-js";
+import { createSignal, Show } from "solid-js";
 import type { FriendView, NeighbourView } from "../../../../nara/view/view.ts";
 import { subjectOf, useFriendName } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";
@@ -72,52 +72,8 @@ export const FriendDeeds = (props: FriendDeedsProps) => {
   );
 };
 
-/** For a nara that is not a friend and has not asked to be one. */
-export const AskToBeFriends = (props: {
-  readonly nara: NeighbourView;
-  readonly isAwake: boolean;
-}) => {
-  const { client, names } = usePage();
-  const texts = useTexts("friendship");
-  const inviting = useTexts("inviting");
-  const answer = createAnswer();
-  const asked = () =>
-    client.view.friends.invitations.find(({ askedKey }) => askedKey === props.nara.publicKey);
-  // One button does both, so that it keeps the focus.
-  const askOrWithdraw = () => {
-    const code = asked()?.code;
-    return answer.send(
-      () =>
-        code === undefined
-          ? client.ask("askToBeFriends", [props.nara.name])
-          : client.ask("dismissInvitation", [code]),
-      () => (code === undefined ? texts.asked : ""),
-    );
-  };
-  return (
-    <Switch>
-      <Match when={names.kindOf(props.nara.name) === "resident"}>
-        <p class="help">{texts.noPerson}</p>
-      </Match>
-      <Match when={names.isPerson(props.nara.name) && (props.isAwake || asked())}>
-        <div class="deeds">
-          <button type="button" aria-disabled={answer.busy()} onClick={askOrWithdraw}>
-            {asked() ? texts.withdrawRequest : texts.ask}
-          </button>
-          <Answer answer={answer} about={props.nara.name} />
-        </div>
-      </Match>
-      <Match when={names.isPerson(props.nara.name)}>
-        <p class="help">
-          {texts.askWhenAwake} <Link view="invite">{inviting.invite}</Link>
-        </p>
-      </Match>
-    </Switch>
-  );
-};
-
 export const MuteAndRemove = (props: {
-  readonly nara: NeighbourView;
+  readonly nara: Pick<NeighbourView, "name" | "publicKey">;
   readonly friend: FriendView | undefined;
 }) => {
   const { client } = usePage();

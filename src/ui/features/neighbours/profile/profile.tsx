@@ -4,6 +4,7 @@ import { createResource, Match, Show, Switch } from "solid-js";
 import { buzzLevel } from "../../../../locales/formats.ts";
 import { findFriend, subjectOf, useNameOf } from "../../../base/friend-names.ts";
 import { isCharacterKnown } from "../../../base/known-looks.ts";
+import { browserBadge } from "../../../base/names.ts";
 import { HoodLink, Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { asNeighbour } from "../../../base/with-friends.ts";
@@ -17,8 +18,9 @@ import { Requests } from "../../friends/requests.tsx";
 import { OnlineStatus } from "../online-status.tsx";
 import { Deeds } from "./deeds.tsx";
 import { findElsewhere } from "./find-elsewhere.ts";
-import { AskToBeFriends, FriendDeeds, MuteAndRemove } from "./friendship.tsx";
+import { FriendDeeds, MuteAndRemove } from "./friendship.tsx";
 import { ItsLife, Lately, YouTwo, YouTwoFriends } from "./its-life.tsx";
+import { StrangerDeeds } from "./stranger-deeds.tsx";
 import "./profile.css";
 
 /**
@@ -78,6 +80,13 @@ export const Profile = (props: { readonly subject: string }) => {
     const { address, village } = view.mesh;
     return other.seenAtMs === undefined && address !== "" && (other.village ?? 1) !== village;
   };
+  /** Undefined for my own nara, and if nobody knows its key. */
+  const withKey = () => {
+    const publicKey = neighbour()?.publicKey || requests()[0]?.from.key || found()?.publicKey;
+    return publicKey && !isMe() ? { name: neighbour()?.name ?? name(), publicKey } : undefined;
+  };
+  const isPerson = (): boolean =>
+    names.isPerson(name()) || found()?.flair?.includes(browserBadge) === true;
   /** "all abuzz, copies bob's style". */
   const mood = (): string => {
     const { buzz = 0, trend = "" } = neighbour() ?? {};
@@ -131,9 +140,7 @@ export const Profile = (props: { readonly subject: string }) => {
             <p class="soft">
               <OnlineStatus online={isAwake() ? "ONLINE" : "OFFLINE"} />
             </p>
-            <p class="help">
-              {texts.livesElsewhere} {texts.onlyFriendsCross}
-            </p>
+            <p class="help">{texts.livesElsewhere}</p>
           </Match>
         </Switch>
       </div>
@@ -151,14 +158,20 @@ export const Profile = (props: { readonly subject: string }) => {
                 mayTeaseAtMs={one().ownerMayTeaseAtMs}
                 onReceived={pat}
               />
-              <Show when={requests().length === 0}>
-                <AskToBeFriends nara={one()} isAwake={isAwake()} />
-              </Show>
             </Show>
             <Show when={one().keyConflicts > 0}>
               <p class="notice">{texts.impostor}</p>
             </Show>
           </>
+        )}
+      </Show>
+      <Show when={!friend() && isPerson() && withKey()}>
+        {(nara) => (
+          <StrangerDeeds
+            nara={nara()}
+            isHere={neighbour() !== undefined && isAwake()}
+            onPat={pat}
+          />
         )}
       </Show>
       {/* For people who opened a shared link and have not seen the home page yet. */}
@@ -182,9 +195,7 @@ export const Profile = (props: { readonly subject: string }) => {
           <ShareNara name={name()} />
         </div>
       </Show>
-      <Show when={neighbour()?.publicKey !== "" && neighbour()}>
-        {(one) => <MuteAndRemove nara={one()} friend={friend()} />}
-      </Show>
+      <Show when={withKey()}>{(one) => <MuteAndRemove nara={one()} friend={friend()} />}</Show>
       <HoodLink name={name()} />
     </Dialog>
   );

@@ -1,0 +1,87 @@
+/** Friend requests wait on the server for a nara that is asleep (docs/explanation/friends.md). */
+
+import { expect, test } from "vitest";
+import { unknownHost } from "../../src/nara/identity/host.ts";
+import type { Nara } from "../../src/nara/nara.ts";
+import { limits } from "../../src/server/base/limits.ts";
+import { startPostNetwork } from "../support/post-network.ts";
+
+/** Ana has been here once, has no friends, and is asleep. */
+async function anaIsAsleep() {
+  const network = await startPostNetwork();
+  const ana = await network.open("ana", { host: inBrowser });
+  await network.close(ana);
+  return { ...network, anaKey: ana.runtime.me.publicKey };
+}
+
+const inBrowser = { ...unknownHost, badges: { ...unknownHost.badges, browser: true } };
+const askersOf = (nara: Nara): string[] =>
+  nara.view().friends.requests.map(({ from }) => from.name);
+
+test("a request waits for weeks, has no free text, and makes friends of two who never meet", async () => {
+  const { open, close, done, errors } = await anaIsAsleep();
+  const ben = await open("ben", { village: 2 });
+  await done(ben.setPreferences({ nickname: "Buy my socks" }));
+  await done(ben.askToBeFriends("ana"));
+  await close(ben);
+
+  const ana = await open("ana", { clockSkewMs: 20 * 86_400_000 });
+  const [request] = ana.view().friends.requests;
+  expect(request?.from).toMatchObject({ name: "ben", nickname: "" });
+  await done(ana.acceptInvitation(request?.code ?? ""));
+  await close(ana);
+
+  expect((await open("ben")).view().friends).toMatchObject({
+    all: [{ name: "ana", standing: "friend" }],
+    invitations: [],
+  });
+  expect(errors).toEqual([]);
+});
+
+test("only a few requests wait, one for each sender, until their recipient returns", async () => {
+  const { open, close, done, during } = await anaIsAsleep();
+  const names = Array.from({ length: limits.post.friendRequests }, (_, index) => `fan-${index}`);
+  for (const name of names) {
+    const fan = await open(name);
+    await done(fan.askToBeFriends("ana"));
+    await done(fan.askToBeFriends("ana"));
+    await close(fan);
+  }
+  const late = await open("late");
+  expect(await during(late.askToBeFriends("ana"))).toMatchObject({
+    refusal: expect.stringContaining("too many friend requests"),
+  });
+  expect(late.view().friends.invitations).toEqual([]);
+
+  const ana = await open("ana", { host: inBrowser });
+  expect(askersOf(ana).sort()).toEqual(names);
+  await close(ana);
+  await done(late.askToBeFriends("ana"));
+});
+
+test("the request of a muted nara is discarded", async () => {
+  const { open, close, done } = await anaIsAsleep();
+  const [ana, eve] = [await open("ana", { host: inBrowser }), await open("eve")];
+  await done(ana.mute(eve.runtime.me.publicKey, "eve", true));
+  await close(ana);
+  await done(eve.askToBeFriends("ana"));
+  expect(askersOf(await open("ana"))).toEqual([]);
+});
+
+test("a waiting request does not let its sender leave other mail", async () => {
+  const { open, close, done, during, connectionOf, anaKey } = await anaIsAsleep();
+  const ana = await open("ana", { host: inBrowser });
+  await done(ana.invite());
+  await close(ana);
+  const eve = await open("eve");
+  await done(eve.askToBeFriends("ana"));
+  const mails = [{ to: anaKey, id: "0".repeat(32), sealed: "c3BhbQ==" }];
+  expect(await during(connectionOf(eve).request("mail.send", { mails }))).toMatchObject({
+    value: ["rejected"],
+  });
+});
+
+test("a name that nobody has cannot be asked", async () => {
+  const { open, during } = await anaIsAsleep();
+  expect((await during((await open("ben")).askToBeFriends("nobody"))).ok).toBe(false);
+});
