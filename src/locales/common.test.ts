@@ -11,7 +11,7 @@ test("a character has three words, also at the ends of the scale", () => {
   ]);
   expect(character({ agreeableness: 100, sociability: 100, chill: 100 })).toEqual([
     "sweet-tempered",
-    "very outgoing",
+    "the life of the party",
     "unbothered",
   ]);
   expect(character({ agreeableness: 61, sociability: 62, chill: 63 })).toEqual([
@@ -22,8 +22,8 @@ test("a character has three words, also at the ends of the scale", () => {
 });
 
 test("the founder of a trend does not copy it", () => {
-  expect(commonTexts.trend("bob-style", "ann")).toBe("copies bob's style");
-  expect(commonTexts.trend("bob-style", "bob")).toBe("has started a trend");
+  expect(commonTexts.trend("bob-style", "ann")).toBe("copying bob's style");
+  expect(commonTexts.trend("bob-style", "bob")).toBe("started a trend");
 });
 
 test("times are shown in their largest unit", () => {

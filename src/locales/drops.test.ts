@@ -6,6 +6,6 @@ test("every reason to drop a message has its own meaning in each language", asyn
   const { meanings } = (await loadCatalogue("es")).drops;
   const all = [...Object.values(dropTexts.meanings), ...Object.values(meanings)];
   expect(new Set(all).size).toBe(2 * Object.keys(dropTexts.meanings).length);
-  expect(dropTexts.meanings.duplicate).toBe("it was received before");
-  expect(meanings.duplicate).toBe("ya se había recibido");
+  expect(dropTexts.meanings.duplicate).toBe("already received");
+  expect(meanings.duplicate).toBe("ya recibido");
 });

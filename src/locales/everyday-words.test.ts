@@ -13,7 +13,7 @@ const everyday = import.meta.glob(["./*/*.ts", "!**/{index,nara,under-the-hood}.
 
 test.each([
   ["en", /\b(plaza|mesh|relay|checkpoint|key)s?\b/i],
-  ["es", /\b(plaza|malla|repetidor|acta|clave)s?\b/i],
+  ["es", /\b(plaza|malla|relay|checkpoint|clave)s?\b/i],
 ])("everyday texts in %s need no knowledge of the protocol", (language, jargon) => {
   const files = Object.entries(everyday).filter(([path]) => path.startsWith(`./${language}/`));
   const texts = files.flatMap(([, topics]) => textsOf(topics));

@@ -365,7 +365,7 @@ test("after a change of the language, earlier lines, the search and refusals are
   expect(timeline.map(({ id }) => id)).toEqual(before.map(({ id }) => id));
   expect(timeline.filter(({ text }, at) => text === before[at]?.text)).toEqual([]);
   expect(timeline.map(({ text }) => text)).toContain("ves a bob");
-  expect(plaza).toMatchObject({ reason: "elegiste no usar la plaza" });
+  expect(plaza).toMatchObject({ reason: "la plaza está desactivada" });
   expect(mesh.trouble).toBe("este nara no está conectado a la malla");
   expect([found("bob anuncia su llegada"), found("bob says hey there")]).toEqual([1, 0]);
   expect(await alice.tease("zoe")).toEqual({ ok: false, refusal: spanish.refusals.notMet("zoe") });

@@ -61,7 +61,7 @@ test("checkpoints are listed, and a refused proposal says why", async () => {
   const told = await ask(host, page, "checkpoints", { name: "fox" });
   expect(told).toMatchObject({ ok: true, value: [{ id: "of fox" }] });
   expect(await ask(host, page, "checkpoints", { name: "nobody" })).toEqual(accept([]));
-  const refused = refuse("A vote needs 6 neighbours, but 0 are online. Try again later.");
+  const refused = refuse("A vote needs 6 neighbours online (currently 0). Try again later.");
   expect(await ask(host, page, "propose-checkpoint", {})).toEqual(refused);
 });
 

@@ -69,14 +69,14 @@ test("an import needs a file and a running nara", async () => {
   for (const noFile of ["text", null, { size: 1 }]) {
     const dump = noFile as Blob;
     expect(await ask(host, page, "import-events", { dump })).toMatchObject({
-      refusal: expect.stringContaining("This is not valid"),
+      refusal: expect.stringContaining("invalid or too large"),
     });
   }
   const unreadable = createTestHost(createProfile({ soul: "garbage" }));
   const lost = await visit(unreadable);
   for (const name of ["export-events", "import-events"] as const) {
     expect(await ask(unreadable, lost, name, { dump: new Blob([]) })).toMatchObject({
-      refusal: expect.stringContaining("no nara yet"),
+      refusal: expect.stringContaining("don't have a nara yet"),
     });
   }
 });
@@ -89,7 +89,7 @@ test("an import ends when another nara replaces the present one", async () => {
     ask(host, page, "start-anew", {}),
   ]);
   expect(result).toMatchObject({
-    refusal: expect.stringContaining("The import stopped"),
+    refusal: expect.stringContaining("The import didn't finish"),
   });
   expect(host.naras.running().map(({ memories }) => memories)).toEqual([[]]);
 });

@@ -26,11 +26,11 @@ test("a Spanish page gets refusals in Spanish, and a later English one in Englis
   const host = createTestHost();
   expect(await refusalFor(await visitIn("es", host), host)).toEqual({
     ok: false,
-    refusal: "Esto no es un alma, porque está vacío.",
+    refusal: "Eso no es un alma: está vacío.",
   });
   expect(await refusalFor(await visitIn("en", host), host)).toEqual({
     ok: false,
-    refusal: "This is not a soul, because it is empty.",
+    refusal: "That isn't a soul: it's empty.",
   });
   expect(host.naras.all).toHaveLength(1);
 });
@@ -49,7 +49,7 @@ test("after a page in another language has come, the other pages get a new state
 test("a person reads a refusal without its detail, which the log and the library keep", () => {
   const logged: string[] = [];
   const texts = createHostLanguage((text) => logged.push(text)).texts();
-  const sentence = "bob did not take the postcard. Try again in a minute.";
+  const sentence = "bob didn't take your postcard. Try again in a minute.";
   expect(withDetail(texts, texts.refusals.notTaken("bob"), "server returned 400")).toBe(sentence);
   expect(logged).toEqual([`${sentence} (server returned 400)`]);
   expect(withDetail(english, sentence, "server returned 400")).toBe(logged[0]);

@@ -68,7 +68,7 @@ test("a second host of the profile waits, and takes over when the first one ends
   expect(stateOf(second)).toEqual({ status: "elsewhere", name: "zorro" });
   expect(await ask(two, second, "rename", { name: "other" })).toEqual({
     ok: false,
-    refusal: "zorro runs in another tab. Use that tab, or close it.",
+    refusal: "zorro is open in another tab. Switch to that tab or close it.",
   });
 
   await ask(one, first, "rename", { name: "diego" });
@@ -103,12 +103,12 @@ test("a host whose only page closed while it waited starts no nara", async () =>
 });
 
 const corrupt: readonly [string, unknown, string][] = [
-  ["no soul's text", { soul: "0OIl", name: "zorro" }, "cannot contain “0”"],
-  ["too short", { soul: "abc", name: "zorro" }, "It has 3 characters"],
-  ["an empty text", { soul: "", name: "zorro" }, "it is empty"],
-  ["no record at all", 42, "not a soul with a name"],
-  ["nothing but null", null, "not a soul with a name"],
-  ["a name for topics", { soul: zorroSoul, name: "a/+/#" }, "“a/+/#” cannot be a name"],
+  ["no soul's text", { soul: "0OIl", name: "zorro" }, "never contain “0”"],
+  ["too short", { soul: "abc", name: "zorro" }, "it has 3 characters"],
+  ["an empty text", { soul: "", name: "zorro" }, "it's empty"],
+  ["no record at all", 42, "isn't a valid nara"],
+  ["nothing but null", null, "isn't a valid nara"],
+  ["a name for topics", { soul: zorroSoul, name: "a/+/#" }, "“a/+/#” isn't a valid name"],
 ];
 
 test.each(corrupt)(
@@ -183,7 +183,7 @@ test("no nara is born over a damaged database until the person wants one, which 
   const page = await visit(host);
   expect(stateOf(page)).toMatchObject({
     status: "soul-unreadable",
-    why: expect.stringContaining("cannot be read"),
+    why: expect.stringContaining("Can't read"),
   });
   expect(host.naras.all).toEqual([]);
   await ask(host, page, "start-anew", {});
@@ -230,7 +230,7 @@ test("the name of a neighbour is refused as a new name, but not one's own earlie
   const page = await visit(host);
   const neighbour = { ...sampleNeighbour(1, 0), name: "diego" };
   host.naras.first().change({ neighbours: new Map([["diego", neighbour]]) });
-  const refused = refuse("One of your neighbours is called diego. Choose another name.");
+  const refused = refuse("A neighbour is already called diego. Choose another name.");
   expect(await ask(host, page, "preview-rename", { name: "diego" })).toEqual(refused);
   expect(await ask(host, page, "rename", { name: "diego" })).toEqual(refused);
 
@@ -284,7 +284,7 @@ test("a nara is not replaced if an older replaced one would be lost", async () =
   const replaced = await replacedNaras(host, page);
   expect([replaced.length, replaced.at(-1)?.name]).toEqual([50, "zorro"]);
   expect(await ask(host, page, "start-anew", {})).toMatchObject({
-    refusal: expect.stringContaining("50 replaced naras"),
+    refusal: expect.stringContaining("replaced 50 naras"),
   });
   expect(await replacedNaras(host, page)).toEqual(replaced);
   const { id } = replaced.at(-1)!;
@@ -450,11 +450,11 @@ test("a nara visits the readers of a website, and has its memories again when it
   ]);
 });
 
-test("a nara whose name somebody chose cannot visit a website, because nobody would see it", async () => {
+test("a nara whose name somebody chose cannot visit a website, because no one would see it", async () => {
   const host = createTestHost(createProfile({ soul: { soul: zorroSoul, name: "zorro" } }));
   const page = await visit(host);
   expect(await ask(host, page, "go-to-village", { village: "blog.example" })).toMatchObject({
-    refusal: expect.stringContaining("nobody would see zorro"),
+    refusal: expect.stringContaining("no one would see zorro"),
   });
   expect(host.naras.running()).toEqual([host.naras.first()]);
 });

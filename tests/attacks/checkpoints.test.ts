@@ -455,7 +455,7 @@ test("a nara that slept does not vote or propose until it has listened for some 
   expect(nara.published("vote")).toEqual([]);
   expect(nara.requestCheckpoint()).toEqual({
     ok: false,
-    refusal: "Your nara was disconnected. Try again in a few minutes.",
+    refusal: "Your nara was offline recently. Try again in a few minutes.",
   });
   await nara.pass(330);
   await nara.receive("propose", proposalBy(bob, { as_of_time: nara.nowS() }));

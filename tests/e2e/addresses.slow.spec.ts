@@ -77,9 +77,9 @@ test("a link to something unknown says so, whatever its address contains", async
   for (const [path, text] of [
     ["/nara/<img src=x onerror=alert(1)>", "has not met it yet"],
     ["/nara/%E0%", "has not met it yet"],
-    ["/under-the-hood/unknown?name=<b>", "knows no checkpoint of this nara"],
-    ["/event/unknown", "does not remember this."],
-    ["/post/unknown", "does not remember this postcard"],
+    ["/under-the-hood/unknown?name=<b>", "No checkpoints yet"],
+    ["/event/unknown", "doesn't remember this."],
+    ["/post/unknown", "This postcard isn't in your album"],
   ] as const) {
     await page.goto(server.url + path);
     await expect(sheet(page).getByText(text)).toBeVisible();

@@ -108,7 +108,7 @@ test("axe finds no violation in the sheets that show memories", async ({ page })
   await openView(page, addressOf("hood", "memory"));
   await sheet(page).getByLabel("Size").selectOption("Custom");
   await importMemories(page, dump);
-  await expect(sheet(page)).toContainText("200 remembered");
+  await expect(sheet(page)).toContainText("200 imported");
   await expectNoComplaints(page, "memory settings");
   await closeSheet(page);
 
@@ -132,9 +132,9 @@ test("axe finds no violation in the sheets that show memories", async ({ page })
   await closeSheet(page);
 
   await checkSheet(page, addressOf("event", events[0]?.id), "says hey there");
-  await expect(sheet(page)).not.toContainText("signature");
+  await expect(sheet(page)).not.toContainText("Raw event");
   await sheet(page).getByText("Under the hood").click();
-  await expect(sheet(page)).toContainText("signature");
+  await expect(sheet(page)).toContainText("Raw event");
   await expectNoComplaints(page, "an event under the hood");
   await closeSheet(page);
 

@@ -43,7 +43,7 @@ async function invitationOf(page: Page): Promise<string> {
 
 async function expectVillage(page: Page, village: number): Promise<void> {
   await openView(page, "/under-the-hood/connection");
-  await expect(page.getByText(`Your nara lives in village ${village} of`)).toBeVisible();
+  await expect(page.getByText(`Your nara is in village ${village} on`)).toBeVisible();
 }
 
 test("an invited newcomer joins the village of its friend, and returns to it", async ({
@@ -72,13 +72,13 @@ test("an invited newcomer joins the village of its friend, and returns to it", a
   // Now a newcomer would get a place in the first village.
   await first.stop();
   await ana.close();
-  const otherPlaza = ben.getByLabel("Another plaza");
+  const otherPlaza = ben.getByLabel("Custom plaza");
   await otherPlaza.fill("ws://127.0.0.1:1/mqtt");
   await otherPlaza.press("Enter");
-  await expect(ben.getByText("Your nara lives in village")).toHaveCount(0);
+  await expect(ben.getByText("Your nara is in village")).toHaveCount(0);
   await otherPlaza.fill("");
   await otherPlaza.press("Enter");
-  await expect(ben.getByText("Your nara lives in village 2 of")).toBeVisible();
+  await expect(ben.getByText("Your nara is in village 2 on")).toBeVisible();
 
   await openView(ben, "/settings");
   await ben.getByText("Add a device", { exact: true }).click();
@@ -96,8 +96,8 @@ test("an invited newcomer joins the village of its friend, and returns to it", a
   const opened = tablet.context().waitForEvent("page");
   await frame.getByRole("button", { name: "What is this?" }).click();
   await frame.getByRole("link", { name: "Bring my own nara" }).click();
-  await (await opened).getByRole("button", { name: "Go there" }).click();
-  await expect(tablet.getByText("Your nara lives in village")).toHaveCount(0);
+  await (await opened).getByRole("button", { name: "Let's go" }).click();
+  await expect(tablet.getByText("Your nara is in village")).toHaveCount(0);
   await tablet.goto(server.url);
   await tablet.getByRole("button", { name: "Go home" }).click();
   await expectVillage(tablet, 2);

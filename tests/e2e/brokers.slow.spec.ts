@@ -52,21 +52,21 @@ test("a server with a wrong password reports that without the password, and ends
     "--plaza-pass",
     "open barley",
   );
-  await expect(starting).rejects.toThrow(/ended with 1:\n.*user or password/);
+  await expect(starting).rejects.toThrow(/ended with 1:\n.*username or password/);
   await expect(starting).rejects.not.toThrow("open barley");
 });
 
 test("a page with a wrong password shows what is wrong", async ({ page }) => {
   await visitAfterBirth(page, server.url);
   await changePlaza(page, plaza.webSocketUrl.replace("://", `://${user}:barley@`));
-  await page.getByRole("link", { name: "Check the connection" }).click();
-  await expect(page.getByRole("dialog").getByText("user or password")).toBeVisible();
+  await page.getByRole("link", { name: "Connection details" }).click();
+  await expect(page.getByRole("dialog").getByText("username or password")).toBeVisible();
 });
 
 /** Changes the plaza under the hood. */
 async function changePlaza(page: Page, address: string): Promise<void> {
   await openView(page, "/under-the-hood/connection");
-  await page.getByLabel("Another plaza").fill(address);
+  await page.getByLabel("Custom plaza").fill(address);
   await page.getByRole("button", { name: "Connect", exact: true }).click();
   await page.keyboard.press("Escape");
 }

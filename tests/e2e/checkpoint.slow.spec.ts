@@ -26,7 +26,7 @@ test.afterEach(async () => {
 
 const dialog = (page: Page): Locator => page.getByRole("region", { name: "Checkpoints" });
 const chain = (page: Page): Locator =>
-  dialog(page).getByRole("list", { name: "Checkpoints, latest first" });
+  dialog(page).getByRole("list", { name: "Checkpoints, newest first" });
 
 test("seven residents and a page agree on a checkpoint about the page's nara", async ({ page }) => {
   const name = await visitAfterBirth(page, server.url);
@@ -34,22 +34,20 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
   await expect(neighbours(page)).toHaveCount(7, { timeout: 60_000 });
 
   await openView(page, "/under-the-hood/nara");
-  await expect(
-    dialog(page).getByText("Your nara knows no checkpoint of this nara yet."),
-  ).toBeVisible();
-  const ask = dialog(page).getByRole("button", { name: "Ask for a checkpoint" });
+  await expect(dialog(page).getByText("No checkpoints yet.")).toBeVisible();
+  const ask = dialog(page).getByRole("button", { name: "Request a checkpoint" });
   await ask.click();
   await expect(dialog(page).getByText("Try again in a few minutes.")).toBeVisible();
-  await expect(dialog(page).getByText(/ready to ask in \d min/)).toBeVisible();
+  await expect(dialog(page).getByText(/Available within \d min/)).toBeVisible();
   await expect(async () => {
     if (await ask.isEnabled()) await ask.click({ timeout: 6000 });
     await expect(chain(page)).toBeVisible({ timeout: 6000 });
   }).toPass({ timeout: votingMs, intervals: [4000] });
-  await expect(dialog(page).getByText(/^You can ask again in \d+ min/)).toBeVisible();
+  await expect(dialog(page).getByText(/^Available again in \d+ min/)).toBeVisible();
   await expect(ask).toBeDisabled();
 
   await chain(page).locator("summary").click();
-  await expect(chain(page)).toContainText(/verified the signatures of \d+ naras that it trusts/);
+  await expect(chain(page)).toContainText(/Verified signatures from trusted peers: \d+/);
   const signers = chain(page).getByRole("list", { name: "Signers" }).getByRole("listitem");
   const others = signers.filter({ hasText: "verified" });
   await expect(others.nth(4)).toBeVisible();
@@ -57,7 +55,7 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
   expect(names).not.toContain(name);
   expect(new Set(names).size).toBe(await others.count());
   await expect(dialog(page).getByText(/^\d+ naras agreed/)).toBeVisible();
-  await expect(dialog(page).getByRole("list", { name: "Votes about your nara" })).toBeVisible();
+  await expect(dialog(page).getByRole("list", { name: "Votes on your nara" })).toBeVisible();
 
   // The checkpoint on the plaza has the same voters, and all signatures are valid.
   const { checkpoint } = finalOn(tap, name);

@@ -204,12 +204,12 @@ test("linking discards an empty newborn, and turning sync off warns on both devi
   const sync = laptop.getByRole("region", { name: "Sync" });
   await expect(sync).toContainText("Backed up");
   await sync.getByRole("checkbox").click();
-  await expect(sync).toContainText("Each letter will arrive on only one device.");
+  await expect(sync).toContainText("Each letter will reach only one of them");
   await button(laptop, "Turn off and delete").click();
   await expect(sync).toContainText("Everything stays on this device.");
   await expect(laptop.getByText("Bring back")).toHaveCount(0);
   await useHereButton(phone).click();
-  await expect(laptop.getByText("Each letter arrives on only one device.")).toBeVisible();
+  await expect(laptop.getByText("each letter reaches only one device.")).toBeVisible();
   await laptop.context().close();
 
   await phone.goto(`${url}/sign-in#${code}`);
@@ -223,7 +223,7 @@ test("a link asks before it replaces a nara that has user data", async ({ page, 
   await button(stranger, "Show recovery link").click();
   const name = await visitWithCookie(page, url);
   await page.goto(await shownCode(stranger));
-  await expect(page.getByText(`It replaces ${name}`)).toBeVisible();
+  await expect(page.getByText(`It will replace ${name}`)).toBeVisible();
   await button(page, "Cancel").click();
   await expectOwnName(page, name);
   await stranger.context().close();
@@ -236,7 +236,7 @@ test("an embed on the same site neither sends nor uses the cookie", async ({ pag
   expect(proxy.takeRequests()).toContain("/recovery/cookie/");
   await page.goto(website.url.replace("localhost", "127.0.0.1"));
   const frame = page.frameLocator("nara-embed iframe");
-  await expect(frame.getByRole("button", { name: "Keep this creature" })).toBeVisible();
+  await expect(frame.getByRole("button", { name: "Keep this nara" })).toBeVisible();
   await expect(frame.getByText(shortName(name))).toHaveCount(0);
   expect(proxy.takeRequests()).not.toMatch(/nara-recovery|\/recovery\//);
   website.stop();
@@ -253,7 +253,7 @@ async function inspect(page: Page, name: string): Promise<void> {
 async function visitWithCookie(page: Page, address: string): Promise<string> {
   const name = await visitAfterBirth(page, address);
   await openView(page, "/settings");
-  await page.getByLabel("Nickname").fill("Ana");
+  await page.getByLabel("Your name").fill("Ana");
   expect(await page.context().cookies()).toEqual([]);
   await button(page, "Save").click();
   await expect.poll(() => page.context().cookies()).toHaveLength(1);

@@ -131,10 +131,10 @@ test("a sleeping nara keeps its colours, and stirs when a reader points at it or
   const button = frame.getByRole("button", { name: `Pat ${shortName(name)}` });
   await button.hover();
   await expect(creature).toHaveAttribute("data-mood", "stirring");
-  await expect(frame.getByText("…is somebody there?")).toBeVisible();
+  await expect(frame.getByText("…is someone there?")).toBeVisible();
   await expect(creature).toHaveAttribute("data-mood", "asleep");
   await button.press("Enter");
-  await expect(frame.getByRole("status")).toHaveText("i am not here. i am a pillow.");
+  await expect(frame.getByRole("status")).toHaveText("i'm not here. i'm a pillow.");
   expect(page.context().pages()).toHaveLength(1);
 
   await page.goto(`${server.url}/embed/${name}`);
@@ -149,7 +149,7 @@ test("a nara whose looks the server does not know is an egg, and not a grey crea
   await page.goto(website.url);
   await frameOn(page).getByRole("button").click();
   await expect(frameOn(page).locator(".creature .body:has([id$=shell])")).toBeVisible();
-  await expect(frameOn(page).getByText("Nobody here has met it yet.")).toBeVisible();
+  await expect(frameOn(page).getByText("No one here has met this nara yet.")).toBeVisible();
 });
 
 test("when the font becomes large, a narrow frame becomes high enough for all texts", async ({

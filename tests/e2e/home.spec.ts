@@ -77,7 +77,7 @@ test.describe("with animations", () => {
     await expect(creature).toHaveAttribute("data-mood", /happy|laughing/);
 
     await openView(page, "/settings");
-    await page.getByLabel("Without eyes").check();
+    await page.getByLabel("No eyes").check();
     await expect(gaze).toBeHidden();
     await page.reload();
     await expect(page.locator(".creature .body").first()).toBeVisible();

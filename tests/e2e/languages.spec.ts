@@ -56,7 +56,7 @@ test.describe("in a Spanish browser", () => {
       page.frameLocator("[nara=fox] iframe").getByText("Aquí nadie lo conoce"),
     ).toBeAttached();
     await expect(
-      page.frameLocator("[nara=owl] iframe").getByText("Nobody here has met it"),
+      page.frameLocator("[nara=owl] iframe").getByText("No one here has met"),
     ).toBeAttached();
   });
 });
@@ -83,7 +83,7 @@ test("frames on a Spanish website are Spanish, also in an English browser", asyn
   await expect(nara.getByText("Aquí nadie lo conoce")).toBeAttached();
   await expect(nara.locator("html")).toHaveAttribute("lang", "es");
   const village = page.locator("[village]:not([count]) iframe");
-  await expect(village).toHaveAttribute("title", "Naras que leen este sitio");
+  await expect(village).toHaveAttribute("title", "Quienes leen esta web, en versión nara");
   await expect(village.contentFrame().getByRole("button", { name: "¿Qué es esto?" })).toBeVisible();
-  await expect(page.locator("[count] slot")).toHaveText("Hay 1 lector aquí");
+  await expect(page.locator("[count] slot")).toHaveText("1 lector por aquí");
 });

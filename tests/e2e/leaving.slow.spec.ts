@@ -52,5 +52,5 @@ test("a neighbour whose browser was killed is offline, because its relay publish
     });
   // The relay waits 30 s for the nara to return.
   await expect.poll(chaus, { timeout: 60_000 }).toHaveLength(1);
-  await expect(neighbour).toContainText("offline");
+  await expect(neighbour).toContainText("asleep");
 });

@@ -38,7 +38,7 @@ test("a letter reaches a friend, and its draft survives a failed save", { tag: "
   const cdp = await ben.context().newCDPSession(ben);
   await cdp.send("Storage.clearDataForOrigin", { origin: server.url, storageTypes: "indexeddb" });
   await ben.getByRole("button", { name: "Send letter" }).click();
-  await expect(ben.getByText("This couldn't be saved")).toBeVisible();
+  await expect(ben.getByText("Couldn't save that")).toBeVisible();
   await expect(paper).toHaveValue("Dear Ana");
 
   await ask(ben, "store-again", {});

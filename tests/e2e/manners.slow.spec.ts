@@ -32,20 +32,20 @@ test("manners change without a restart, and stay after a reload", async ({ page,
   await panel.getByRole("checkbox", { name: /^Quiet hours/ }).check();
   await panel.getByLabel("From").fill("21:30");
   await panel.getByLabel("To", { exact: true }).fill("21:30");
-  await expect(panel.getByText("Choose two different times.")).toBeVisible();
+  await expect(panel.getByText("Choose different start and end times.")).toBeVisible();
   await panel.getByLabel("To", { exact: true }).fill("06:00");
   await openView(page, "/under-the-hood/connection");
-  await panel.getByRole("checkbox", { name: /^Only listen/ }).check();
-  await expect(seen).toContainText("offline");
+  await panel.getByRole("checkbox", { name: /^Read-only mode/ }).check();
+  await expect(seen).toContainText("asleep");
 
   await page.reload();
   const again = await openSheet(page, "/settings");
   await expect(again.getByLabel("From")).toHaveValue("21:30");
   await expect(again.getByLabel("To", { exact: true })).toHaveValue("06:00");
   await openView(page, "/under-the-hood/connection");
-  await expect(again.getByRole("checkbox", { name: /^Only listen/ })).toBeChecked();
-  await again.getByRole("checkbox", { name: /^Only listen/ }).uncheck();
-  await expect(seen).not.toContainText("offline");
+  await expect(again.getByRole("checkbox", { name: /^Read-only mode/ })).toBeChecked();
+  await again.getByRole("checkbox", { name: /^Read-only mode/ }).uncheck();
+  await expect(seen).not.toContainText("asleep");
   await other.context().close();
 });
 
@@ -54,7 +54,7 @@ test("every emoji of the flair is explained", async ({ page }) => {
   const panel = await openSheet(page, "/under-the-hood/nara");
   const legend = panel.getByRole("region", { name: "Badges" });
   await expect(legend.getByText("lives in a browser")).toBeVisible();
-  await expect(legend.getByText("its soul was made for its name")).toBeVisible();
+  await expect(legend.getByText("its soul is bonded to its name")).toBeVisible();
   expect(await complaintsOf(page)).toEqual([]);
 });
 
@@ -67,14 +67,14 @@ test("the web API of a nara answers only while it is public", async ({ page, req
   expect((await request.get(narae)).status()).toBe(404);
 
   await panel.getByRole("checkbox", { name: /^Public web API/ }).check();
-  await expect(panel.getByText(`Open at http://${await address.textContent()}`)).toBeVisible();
+  await expect(panel.getByText(`Available at http://${await address.textContent()}`)).toBeVisible();
   expect(await complaintsOf(page)).toEqual([]);
   const shown = await request.get(narae);
   expect(shown.status()).toBe(200);
   expect(await shown.text()).toContain(`"${name}"`);
 
   await panel.getByRole("checkbox", { name: /^Public web API/ }).uncheck();
-  await expect(panel.getByText("Open at")).toBeHidden();
+  await expect(panel.getByText("Available at")).toBeHidden();
   expect((await request.get(narae)).status()).toBe(404);
 });
 
@@ -84,5 +84,5 @@ test("without HTTPS, the help says why the page cannot be installed", async ({ p
   );
   await visitAfterBirth(page, server.url);
   const help = await openSheet(page, "/about");
-  await expect(help.getByText("does not begin with https")).toBeVisible();
+  await expect(help.getByText("doesn't use https")).toBeVisible();
 });

@@ -59,7 +59,7 @@ async function openWithMemories(
   await expect(panel.getByText("of 80 000 events")).toBeVisible();
   await page.keyboard.press("Escape");
   await importEvents(page, life.dump);
-  const account = `${length / 1000} 000 remembered, 0 known already, 0 rejected.`;
+  const account = `${length / 1000} 000 imported, 0 already known, 0 rejected.`;
   await expect(panel.getByText(account)).toBeVisible({ timeout: 120_000 });
   await page.keyboard.press("Escape");
   return { ...life, neighbour };
@@ -114,7 +114,7 @@ test("the list is filtered by kind and by name", async ({ page }) => {
         (event.payload.actor.includes(one) || event.payload.target.includes(one)),
     ).length;
   await openView(page, "/under-the-hood/events");
-  const pill = memories(page).getByRole("button", { name: /^Teases, waves and post/ });
+  const pill = memories(page).getByRole("button", { name: /^Social/ });
   await pill.click();
   await expect(pill).toHaveAttribute("aria-pressed", "true");
   const box = memories(page).getByRole("combobox", { name: "Search" });
@@ -132,7 +132,7 @@ test("the list is filtered by kind and by name", async ({ page }) => {
   await expect(memories(page).getByText("No events found.")).toBeVisible();
   await box.fill("");
   await memories(page)
-    .getByRole("button", { pressed: true, name: /^Teases/ })
+    .getByRole("button", { pressed: true, name: /^Social/ })
     .click();
   await expect(memories(page).getByText(/^3\s0\d\d events$/)).toBeVisible();
 });
@@ -161,11 +161,11 @@ test("a belief names its source, and reports of strangers do not change it", asy
   await neighbourNamed(page, neighbour).getByRole("link").press("Enter");
   await page.getByRole("dialog").getByRole("link", { name: "Under the hood" }).click();
   const profile = memories(page);
-  await expect(profile.getByLabel("Look back to")).toBeVisible();
+  await expect(profile.getByLabel("As of")).toBeVisible();
   const restarts = profile.getByRole("group").filter({ hasText: /^Restarts/ });
   await restarts.locator("summary").click();
   await expect(restarts.locator(".belief")).toHaveText("0");
-  await expect(restarts).toContainText(/summary until .* says: 0\./);
+  await expect(restarts).toContainText(/summary up to .*: 0\./);
   expect.soft(await complaintsOf(page), "why").toEqual([]);
 
   await profile.getByRole("button", { name: "Events" }).click();
@@ -186,7 +186,7 @@ test("a smaller memory forgets events immediately, and counts them by kind and r
   await number.press("Enter");
   await expect(panel.getByText("1 000 of 1 000 events")).toBeVisible();
   const seen = panel.getByRole("row", { name: /^Sightings/ });
-  await expect(seen).toContainText("there was no more room");
+  await expect(seen).toContainText("ledger full");
   await page.reload();
   await expect(number).toHaveValue("1000");
 });
@@ -201,10 +201,10 @@ test("exported events are imported by another nara, which knows them already the
   await expect(neighbours(page).first()).toBeVisible();
   await importEvents(page, `${life.dump}no event at all\n`);
   const panel = memories(page);
-  await expect(panel.getByText("300 remembered, 0 known already, 1 rejected.")).toBeVisible();
-  await expect(panel.getByText("Line 301 is the first one that is not an event.")).toBeVisible();
+  await expect(panel.getByText("300 imported, 0 already known, 1 rejected.")).toBeVisible();
+  await expect(panel.getByText("First invalid line: 301.")).toBeVisible();
   const downloading = page.waitForEvent("download");
-  await panel.getByRole("button", { name: "Export memories" }).click();
+  await panel.getByRole("button", { name: "Export events" }).click();
   const download = await downloading;
   expect(download.suggestedFilename()).toMatch(/^[a-z0-9-]+\.memories\.jsonl$/);
 
@@ -214,8 +214,11 @@ test("exported events are imported by another nara, which knows them already the
   // If a key became known between the two imports, the second one would add the events of its owner.
   await expect(neighbours(there)).toHaveCount(2);
   const other = await openMemorySettings(there);
-  for (const expected of [/^3\d\d remembered, \d+ known already/, /^0 remembered, 3\d\d known/]) {
-    await other.getByLabel("Import memories").setInputFiles(await download.path());
+  for (const expected of [
+    /^3\d\d imported, \d+ already known/,
+    /^0 imported, 3\d\d already known/,
+  ]) {
+    await other.getByLabel("Import events").setInputFiles(await download.path());
     await expect(other.getByText(expected)).toBeVisible();
   }
   await yours.close();

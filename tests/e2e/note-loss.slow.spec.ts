@@ -23,7 +23,7 @@ test.afterEach(() => server.stop());
 async function save(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByText("Saved.", { exact: true })).toBeVisible();
-  await expect(page.getByText("Your note is saved on this device")).toBeVisible();
+  await expect(page.getByText("Saved on this device")).toBeVisible();
 }
 
 async function moveToPhone(page: Page, browser: Browser): Promise<Page> {
@@ -74,7 +74,7 @@ test("a draft can be copied after the nara has moved to another device", async (
 }) => {
   await openMove(page);
   const phone = await moveToPhone(page, browser);
-  await expect(page.getByLabel("Unsaved text of your notebook")).toHaveValue("milk");
+  await expect(page.getByLabel("Unsaved text from your notebook")).toHaveValue("milk");
   await expectQuestionBeforeClosing(page);
   await phone.close();
 });

@@ -23,8 +23,8 @@ async function moveIn(browser: Browser, name: string, nickname: string): Promise
   );
   await visitAfterBirth(page, server.url);
   await openView(page, "/settings");
-  await page.getByLabel("Nickname").fill(nickname);
-  await page.getByLabel("Nickname").press("Enter");
+  await page.getByLabel("Your name").fill(nickname);
+  await page.getByLabel("Your name").press("Enter");
   await page.keyboard.press("Escape");
   await expect(page).toHaveTitle(`${nickname} · nara`);
   return page;

@@ -73,7 +73,7 @@ test("shared text becomes a draft without a connection, and is not sent", async 
   await server.stop();
   await page.goto(`${server.url}/post?text=look+at+https%3A%2F%2Fnara.example`);
   await expect(page.getByLabel("Message")).toHaveValue("look at https://nara.example");
-  await expect(page.getByRole("region", { name: "Not back yet" })).toHaveCount(0);
+  await expect(page.getByRole("region", { name: "On their way" })).toHaveCount(0);
 
   // Another website can cover the page and make the person click "Send" by a double click.
   const send = page.getByRole("button", { name: "Send" });
@@ -198,7 +198,7 @@ async function visitIsStored(page: Page): Promise<void> {
   await expect.poll(() => page.evaluate(isStored), { timeout: 90_000 }).toBe(true);
 }
 
-const notice = "There is a new version.";
+const notice = "A new version is available.";
 
 /** Opens a page, and waits until it says that the server has a new version. */
 async function openBeforeUpdate() {

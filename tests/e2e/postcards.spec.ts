@@ -80,9 +80,7 @@ test("a postcard travels through residents and another page, and returns with al
   const toAnswer = postcards(bob.page).getByRole("listitem").first();
   await expect(toAnswer).toContainText("greetings from the hill");
   await toAnswer.getByRole("button", { name: "🌸" }).click();
-  await expect(wall.getByText("Answers after this postcard:")).toContainText(
-    `${shortName(bob.name)} 🌸`,
-  );
+  await expect(wall.getByText("Replies:")).toContainText(`${shortName(bob.name)} 🌸`);
 
   await openView(bob.page, "/album");
   await expect(bob.page.getByRole("dialog")).toContainText(`Stamp for ${shortName(alice.name)}`);
@@ -108,10 +106,10 @@ test("the page says why a postcard cannot be sent", async ({ page }) => {
   const desk = postcards(page);
   await expect(desk.getByText("Write a message first.")).toBeVisible();
   await desk.getByLabel("Message").fill("x".repeat(283));
-  await expect(desk.getByText("The message is 3 characters too long.")).toBeVisible();
+  await expect(desk.getByText("Your message is 3 characters too long.")).toBeVisible();
   await desk.getByLabel("Message").fill("hello?");
   await desk.getByRole("button", { name: "Send" }).click();
-  await expect(desk.getByText("It waits until your nara can reach a neighbour.")).toBeVisible();
+  await expect(desk.getByText("It'll go out as soon as a neighbour can take it.")).toBeVisible();
   await expect(home(page)).toHaveCount(0);
   expect(await complaintsOf(page)).toEqual([]);
 });

@@ -10,15 +10,15 @@ test("the settings have at most 200 words, and their switches apply at once", as
   await visitAfterBirth(page, server.url);
   await openView(page, "/settings");
   const settings = page.getByRole("dialog", { name: "Settings" });
-  await settings.getByLabel("Tease others").uncheck();
-  await settings.getByLabel("Without eyes").check();
+  await settings.getByLabel("Tease the neighbours").uncheck();
+  await settings.getByLabel("No eyes").check();
   await settings.getByLabel("Quiet hours").check();
   await expect(settings.getByLabel("From")).toHaveValue("22:00");
   expect((await settings.allInnerTexts()).join().split(/\s+/).length).toBeLessThanOrEqual(200);
 
   await page.reload();
-  await expect(settings.getByLabel("Tease others")).not.toBeChecked();
-  await expect(settings.getByLabel("Without eyes")).toBeChecked();
+  await expect(settings.getByLabel("Tease the neighbours")).not.toBeChecked();
+  await expect(settings.getByLabel("No eyes")).toBeChecked();
   await expect(settings.getByLabel("Quiet hours")).toBeChecked();
 });
 
@@ -59,11 +59,11 @@ test("sync starts with the first change, and turning it off needs a confirmation
   await openView(page, "/settings");
   const sync = page.getByRole("region", { name: "Sync" });
   await expect(sync).toContainText("Nothing to back up yet");
-  await page.getByLabel("Tease others").uncheck();
+  await page.getByLabel("Tease the neighbours").uncheck();
   await expect(sync).toContainText("Backed up just now");
 
   await sync.getByRole("checkbox").click();
-  await expect(sync.getByRole("alert")).toContainText("deletes the server's copy");
+  await expect(sync.getByRole("alert")).toContainText("deletes your online backup");
   await expect(sync.getByRole("checkbox")).toBeChecked();
   await sync.getByRole("button", { name: "Turn off and delete" }).click();
   await expect(sync).toContainText("Everything stays on this device");

@@ -58,7 +58,7 @@ test("with text of twice the size, a phone shows the name, the pages and whole t
   const { dump } = createMemoryDump(100, "citizen-0", Date.now());
   await openView(page, "/under-the-hood/memory");
   await importMemories(page, dump);
-  await expect(page.getByRole("dialog")).toContainText("100 remembered");
+  await expect(page.getByRole("dialog")).toContainText("100 imported");
   await openView(page, "/under-the-hood/events");
   const kinds = page.locator(".kind-filter");
   await expect(kinds.getByRole("button").nth(2)).toBeVisible();
@@ -109,7 +109,7 @@ test("the first visit says what a nara is, and the next one offers to install th
   await navigateTo(page, "Post");
   await expect(page.getByRole("button", { name: "Install" })).toHaveCount(0);
   await navigateTo(page, "Home");
-  await page.getByRole("button", { name: "No, thanks" }).click();
+  await page.getByRole("button", { name: "No thanks" }).click();
   await page.getByRole("link", { name: "Me", exact: true }).click();
   await expect(page.getByRole("button", { name: "Install" })).toBeVisible();
 });

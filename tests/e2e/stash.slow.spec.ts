@@ -48,7 +48,7 @@ async function openSettings(page: Page, step: string): Promise<Locator> {
 }
 
 const confidants = (notebook: Locator): Locator =>
-  notebook.getByRole("list", { name: "Friends who keep the note" }).getByRole("listitem");
+  notebook.getByRole("list", { name: "Confidants" }).getByRole("listitem");
 
 test("a soul that is imported in another browser gets its note back", async ({ browser }) => {
   test.setTimeout(300_000);
@@ -57,7 +57,7 @@ test("a soul that is imported in another browser gets its note back", async ({ b
 
   const notebook = await openNotebook(first.page);
   await notebook.getByLabel("Your note").fill(words);
-  await expect(notebook.getByText("Not saved yet.")).toBeVisible();
+  await expect(notebook.getByText("Unsaved changes")).toBeVisible();
   await first.page.keyboard.press("Escape");
   await expect(notebook).toHaveCount(0);
   await openNotebook(first.page);
@@ -84,7 +84,7 @@ test("a soul that is imported in another browser gets its note back", async ({ b
   await second.page.keyboard.press("Escape");
   const newSettings = await openSettings(second.page, "I already have a nara");
   await newSettings.getByText("Use a backup file").click();
-  await newSettings.getByLabel("Or its text").fill(soul ?? "");
+  await newSettings.getByLabel("Or paste its contents").fill(soul ?? "");
   await newSettings.getByRole("button", { name: "Check" }).click();
   await expect(newSettings.getByText("Your notebook has unsaved text")).toBeVisible();
   await newSettings.getByRole("button", { name: `Restore ${first.name}` }).click();
@@ -111,7 +111,7 @@ test("a soul that is imported in another browser gets its note back", async ({ b
     await expect(again.getByText("Saved.", { exact: true })).toBeVisible();
     await server.stop();
     await expect(confidants(again)).toHaveCount(0, { timeout: recoveryMs });
-    await expect(again.getByText("Your note is saved on this device")).toBeVisible();
+    await expect(again.getByText("Saved on this device")).toBeVisible();
     server = await startServer("--port", new URL(server.url).port, ...residents);
     await expect(confidants(again)).toHaveCount(3, { timeout: friendsMs });
   });

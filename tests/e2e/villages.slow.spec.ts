@@ -94,7 +94,7 @@ test("one button greets another reader, who stands before the residents", async 
   await expect(
     frameOn(other).getByRole("button", { name: shortName(name), pressed: true }),
   ).toBeFocused();
-  await expect(frameOn(other).getByRole("button", { name: "Keep this creature" })).toBeVisible();
+  await expect(frameOn(other).getByRole("button", { name: "Keep this nara" })).toBeVisible();
 });
 
 test("a reader for whom there is no place is told the limit", async () => {
@@ -104,7 +104,7 @@ test("a reader for whom there is no place is told the limit", async () => {
   };
   await expect(fill()).rejects.toThrow();
   await expect(frameOn(await visit()).getByRole("status")).toHaveText(
-    "The server says no: too many naras from your address.",
+    "The server refused the connection: too many naras from your address.",
   );
 });
 
@@ -155,7 +155,7 @@ test("a reader whose browser dies is not counted for long", async () => {
   await other.emulateMedia({ reducedMotion: "reduce" });
   await choose(one, other);
   await one.context().close();
-  await expect(frameOn(other).getByText("1 reader is here")).toBeVisible({ timeout: 70_000 });
+  await expect(frameOn(other).getByText("1 reader here")).toBeVisible({ timeout: 70_000 });
 });
 
 test("with a large font, the frame becomes high enough for the naras and all buttons", async () => {
@@ -269,12 +269,12 @@ test("a reader can hide the others, also for later visits", async () => {
   await frameOn(page).getByRole("button", { name: "What is this?" }).click();
   const things = frameOn(page).locator(".thing");
   await expect(things).not.toHaveCount(0);
-  await frameOn(page).getByRole("button", { name: "Hide the others" }).click();
+  await frameOn(page).getByRole("button", { name: "Hide others" }).click();
   expect(await things.count()).toBe(0);
   await expect(creatures).toHaveCount(1);
   await page.reload();
   await frameOn(page).getByRole("button", { name: "What is this?" }).click();
-  await expect(frameOn(page).getByRole("button", { name: "Show the others" })).toBeVisible();
+  await expect(frameOn(page).getByRole("button", { name: "Show others" })).toBeVisible();
   await frameOn(page).getByRole("button", { name: "Close" }).click();
   await expect(creatures).toHaveCount(1);
 });
@@ -291,7 +291,7 @@ test("the creature of the reader reacts to a tap", async () => {
 /** Opens the page on which the reader can accept the guest. */
 const keepCreature = async (page: Page): Promise<Page> => {
   const opened = page.context().waitForEvent("page");
-  await frameOn(page).getByRole("button", { name: "Keep this creature" }).click();
+  await frameOn(page).getByRole("button", { name: "Keep this nara" }).click();
   return opened;
 };
 
@@ -300,9 +300,9 @@ test("a creature that its reader did not accept stays on the website", async () 
   const name = await ownName(page);
   const home = await keepCreature(page);
   await expect(home.getByRole("button", { name: `Keep ${name}` })).toBeVisible();
-  await expect(home.getByRole("heading", { name: "Keep this creature" })).toBeVisible();
+  await expect(home.getByRole("heading", { name: "Keep this nara" })).toBeVisible();
   await home.reload();
-  await expect(home.getByText("The creature did not arrive.")).toBeVisible();
+  await expect(home.getByText("Your nara didn't arrive.")).toBeVisible();
   await home.close();
   expect(await ownName(page)).toBe(name);
   await page.reload();
@@ -313,14 +313,14 @@ test("a reader who keeps the creature learns that the website can recognise it, 
   const page = await visit();
   const name = await ownName(page);
   const home = await keepCreature(page);
-  await expect(home.getByText("that website can still recognise it")).toBeVisible();
+  await expect(home.getByText("that site can still recognise it")).toBeVisible();
   // The reader may accept it long after leaving the website.
   await page.goto("about:blank");
   await home.getByRole("button", { name: `Keep ${name}` }).click();
   await expectOwnName(home, name);
   await page.goto(website.url);
   await expect(
-    frameOn(page).getByText(`${shortName(name)} lives on your own page now`),
+    frameOn(page).getByText(`${shortName(name)} has moved to its own page`),
   ).toBeVisible();
   expect(await ownName(page)).not.toBe(name);
 });
@@ -343,7 +343,7 @@ test("a kept guest is also replaced on a page that only counts the readers", asy
 
   website.html = `<nara-embed count></nara-embed>${script}`;
   await page.goto(website.url);
-  await expect(page.getByText(/readers? (is|are) here/)).toBeVisible();
+  await expect(page.getByText(/\d readers? here/)).toBeVisible();
   await expect.poll(waitsForMove, { timeout: 40_000 }).toBe(false);
   // The flag is gone, so the next frame cannot replace the guest. A new name shows that the counting frame did it.
   website.html = script;
@@ -360,9 +360,9 @@ test("a reader brings the nara of this browser, which stays on its own page and 
   await frameOn(page).getByRole("button", { name: "What is this?" }).click();
   await frameOn(page).getByRole("link", { name: "Bring my own nara" }).click();
   const question = await opened;
-  await expect(question.getByText("they can recognise it elsewhere")).toBeVisible();
+  await expect(question.getByText("they could recognise it elsewhere")).toBeVisible();
   await expect(frameOn(page).getByRole("button", { name: shortName(name) })).toHaveCount(0);
-  await question.getByRole("button", { name: "Go there" }).click();
+  await question.getByRole("button", { name: "Let's go" }).click();
   await expect(frameOn(page).getByRole("button", { name: shortName(name) })).toBeVisible();
   await own.getByRole("button", { name: "Go home" }).click();
   await expect(frameOn(page).getByRole("button", { name: shortName(name) })).toHaveCount(0);
@@ -387,7 +387,7 @@ test("a website can neither read the nara of its reader nor command it", async (
   const [document, ...messages] = heard;
   expect(document).toBeNull();
   for (const message of messages) {
-    const news = expect.stringMatching(/^(1 reader is|\d+ readers are) here$/);
+    const news = expect.stringMatching(/^\d+ readers? here$/);
     expect(message).toEqual({ height: expect.any(Number), news });
   }
 });
@@ -403,9 +403,9 @@ test("a guest on the site of the server is not the nara of the reader", async ()
 test("a website can show only how many readers are there", async () => {
   website.html = `<nara-embed count></nara-embed>${website.html}`;
   const page = await visit();
-  await expect(page.getByText("1 reader is here", { exact: true })).toBeVisible();
+  await expect(page.getByText("1 reader here", { exact: true })).toBeVisible();
   await visit();
-  await expect(page.getByText("2 readers are here", { exact: true })).toBeVisible();
+  await expect(page.getByText("2 readers here", { exact: true })).toBeVisible();
   await expect(frameOn(page).locator(".things, .creature")).toHaveCount(0);
 });
 
@@ -434,11 +434,11 @@ test("a kept guest is also replaced if the browser forbids the frame to store an
   await home.getByRole("button", { name: `Keep ${name}` }).click();
   await expectOwnName(home, name);
   await page.bringToFront();
-  await expect(
-    frameOn(page).getByText(`${shortName(name)} lives on your own page now`),
-  ).toBeVisible({
-    timeout: 40_000,
-  });
+  await expect(frameOn(page).getByText(`${shortName(name)} has moved to its own page`)).toBeVisible(
+    {
+      timeout: 40_000,
+    },
+  );
   expect(await ownName(page)).not.toBe(name);
   await expectNoStorage(page);
 });

@@ -175,12 +175,12 @@ test("if the plaza is lost during a vote there is no checkpoint, and a later vot
   for (const nara of all) expect(chain(nara)).toEqual([]);
   expect(alice.view().checkpoints.ballot?.outcome).toEqual({
     is: "failed",
-    why: "the connection to the plaza was lost during the vote",
+    why: "the plaza connection dropped during the vote",
   });
   const asked = alice.checkpoints.ask();
   expect(asked).toEqual({
     ok: false,
-    refusal: "Your nara was disconnected. Try again in a few minutes.",
+    refusal: "Your nara was offline recently. Try again in a few minutes.",
   });
   await network.clock.pass({ minutes: 10 });
   expect(alice.checkpoints.ask().ok).toBe(true);
@@ -195,7 +195,7 @@ test("a vote with too few voters fails and reports their number", async () => {
   await network.clock.pass({ minutes: 5 });
   expect(alice.view().checkpoints.ballot?.outcome).toEqual({
     is: "failed",
-    why: "only 4 neighbours voted, but 5 are needed",
+    why: "only 4 of the 5 required votes came in",
   });
 });
 
@@ -215,12 +215,12 @@ test("a proposal needs six online neighbours and two minutes of listening", asyn
   await network.clock.pass({ minutes: 1 });
   expect(alice.checkpoints.ask()).toEqual({
     ok: false,
-    refusal: "Your nara has just started. Try again in a few minutes.",
+    refusal: "Your nara has only just started. Try again in a few minutes.",
   });
   await network.clock.pass({ minutes: 5 });
   expect(alice.checkpoints.ask()).toEqual({
     ok: false,
-    refusal: "A vote needs 6 neighbours, but 5 are online. Try again later.",
+    refusal: "A vote needs 6 neighbours online (currently 5). Try again later.",
   });
   expect(network.published("nara/checkpoint")).toEqual([]);
 });
@@ -230,12 +230,12 @@ test("a nara has one vote at a time, and none while its last checkpoint is recen
   expect(alice.checkpoints.ask().ok).toBe(true);
   expect(alice.checkpoints.ask()).toEqual({
     ok: false,
-    refusal: "There is a vote about your nara already. Wait for its result.",
+    refusal: "A vote is already in progress. Wait for the result.",
   });
   await network.clock.pass({ minutes: 1 });
   expect(alice.checkpoints.ask()).toEqual({
     ok: false,
-    refusal: "Your nara has a new checkpoint already. Try again in ten minutes.",
+    refusal: "Your nara already has a recent checkpoint. Try again in ten minutes.",
   });
 });
 

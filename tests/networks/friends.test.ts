@@ -117,7 +117,9 @@ test("two naras that have met ask and accept, also without a post office", async
     news: [{ type: "wave" }],
   });
   expect(friendOf(ben)?.standing).toBe("friend");
-  await expect(done(ana.askToBeFriends("resident-0"))).rejects.toThrow("cannot be asked");
+  await expect(done(ana.askToBeFriends("resident-0"))).rejects.toThrow(
+    "can't take friend requests",
+  );
 });
 
 test("the order of a conversation does not depend on the clocks", async () => {
@@ -184,7 +186,7 @@ test("friends that cannot be read for a while are not overwritten, and come back
   const list = (prefix: string) => (isBroken ? Promise.reject("broken") : device.list(prefix));
   const again = await open("carl", { deviceStore: { ...device, list } });
   expect(await during(again.invite())).toMatchObject({
-    refusal: expect.stringContaining("can't be read"),
+    refusal: expect.stringContaining("Can't read your data"),
   });
   isBroken = false;
   await done(again.invite());

@@ -208,7 +208,7 @@ test("a tease without plaza and mesh is refused with the reason", async () => {
   await network.clock.pass({ seconds: 1 });
   expect(await tease(network, alice, dave.name)).toMatchObject({
     ok: false,
-    refusal: "Your nara is not connected. Try again in a minute.",
+    refusal: "Your nara is offline. Try again in a minute.",
   });
 });
 

@@ -294,15 +294,15 @@ test("a postcard that cannot be sent is refused with the reason", async () => {
   const ask = (message: string) => alone.sendPostcard(message);
   expect(await ask("  ")).toEqual({
     ok: false,
-    refusal: "The postcard is empty. Write a message first.",
+    refusal: "Your postcard is empty. Write a message first.",
   });
   expect(await ask("💌".repeat(281))).toEqual({
     ok: false,
-    refusal: "A postcard holds 280 characters. Shorten your message by 1.",
+    refusal: "A postcard fits 280 characters. Shorten yours by 1.",
   });
   expect(await ask("hello?")).toEqual({
     ok: false,
-    refusal: "No neighbour can carry a postcard now. Try again in a minute.",
+    refusal: "No one can carry a postcard right now. Try again in a minute.",
   });
   const bob = network.join("bob");
   await network.clock.advance(30_000);

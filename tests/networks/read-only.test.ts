@@ -119,7 +119,7 @@ test("a read-only nara sends nothing for its owner, and says why (reference)", a
   const { ana } = await startNaras();
   const refused = {
     ok: false,
-    refusal: "Your nara only listens. You can change this in Me › Under the hood › Connection.",
+    refusal: "Your nara is in read-only mode. Turn it off in Me › Under the hood › Connection.",
   };
   expect(await ana.tease("bob")).toEqual(refused);
   expect(await ana.play("bob", "rock")).toEqual(refused);

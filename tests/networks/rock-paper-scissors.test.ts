@@ -53,7 +53,7 @@ test("two naras that challenge each other at the same time both decline, and can
   const both = [alice.play("bob", "rock"), bob.play("alice", "paper")];
   await network.clock.advance(20_000);
   for (const said of await Promise.all(both)) {
-    expect(said).toMatchObject({ refusal: expect.stringContaining("does not want to play") });
+    expect(said).toMatchObject({ refusal: expect.stringContaining("doesn't feel like playing") });
   }
   expect(await play(alice, "bob", "rock")).toMatchObject({ ok: true });
 });
@@ -65,12 +65,12 @@ test("a nara that has left cannot be challenged, and a read-only nara cannot cha
   await stopping;
   expect(await play(alice, "bob", "rock")).toEqual({
     ok: false,
-    refusal: "bob cannot be reached. Try again in a minute.",
+    refusal: "Can't reach bob. Try again in a minute.",
   });
   await alice.setPreferences({ ...openManners, readOnly: true });
   expect(await play(alice, "bob", "rock")).toEqual({
     ok: false,
-    refusal: "Your nara only listens. You can change this in Me › Under the hood › Connection.",
+    refusal: "Your nara is in read-only mode. Turn it off in Me › Under the hood › Connection.",
   });
   expect(alice.view().games).toEqual({ won: 0, lost: 0, drawn: 0 });
 });

@@ -81,7 +81,7 @@ test("a tease of the nara does not make its owner wait, and a refusal says the t
   await clock.pass({ seconds: 190 });
   expect(await waitFor(clock, ana.tease("bob"))).toEqual({
     ok: false,
-    refusal: "Your nara has teased bob. Try again in 2 min.",
+    refusal: "You've just teased bob. Try again in 2 min.",
   });
 });
 
@@ -354,7 +354,7 @@ test("a wave arrives with everybody, and changes nobody's clout", async () => {
   await waitFor(clock, ana.wave("bob"));
   expect(await waitFor(clock, ana.wave("bob"))).toEqual({
     ok: false,
-    refusal: expect.stringContaining("too many greetings"),
+    refusal: expect.stringContaining("Too many waves"),
   });
 });
 
@@ -398,5 +398,5 @@ test("a nara that has carried a postcard can answer it with a stamp", async () =
   expect((await waitFor(clock, bob.answerPostcard(card?.id ?? "", "🌸"))).ok).toBe(true);
   expect(bob.view().postcards.carriedCards).toMatchObject([{ answer: "🌸" }]);
   const texts = ana.view().timeline.map(({ text }) => text);
-  expect(texts).toContain("bob answers the postcard of ana");
+  expect(texts).toContain("bob replies to ana's postcard");
 });

@@ -113,7 +113,7 @@ test("with fewer than three confidants saving says that the note is not safe, bu
   const { network, of, join } = await startNaras("alice", "bob", "carol");
   expect(await writeNote(network, of("alice"), "hello")).toEqual({
     ok: false,
-    refusal: "Your note is not safe yet. Leave this page open until friends keep it.",
+    refusal: "Your note isn't safe yet. Keep this page open until a neighbour has a copy.",
   });
   expect(confidantsOf(of("alice"))).toEqual(["bob", "carol"]);
   join("dave");

@@ -95,7 +95,7 @@ test("the soul alone restores everything, including a change made just before st
 test("a failed save is an error, and incoming mail waits until the device works again", async () => {
   const { phone, ben, faults, write, lettersOf, clock } = await startFriends();
   faults.disk = true;
-  await expect(write(phone, "lost")).rejects.toThrow("couldn't be saved");
+  await expect(write(phone, "lost")).rejects.toThrow("Couldn't save that");
   await write(ben, "waits");
   expect(friendOf(ben).lastLetter?.state).toBe("sent");
   delete faults.disk;

@@ -173,14 +173,14 @@ export function plazaAcceptance(name: string, open: () => Promise<PlazaBench>): 
 
     test("closes once, with a reason, where nobody listens", async () => {
       const visit = visitPlaza(bench.deserted, "alice");
-      expect((await visit.closed).reason).toMatch(/^nobody answers at /);
+      expect((await visit.closed).reason).toMatch(/^no response from /);
       await visit.link.close();
       expect(visit.closings.length).toBe(1);
     });
 
     test("closes once, with a reason, when the broker refuses", async () => {
       const visit = visitPlaza(bench.refusing, "alice");
-      expect((await visit.closed).reason).toBe("wrong user or password");
+      expect((await visit.closed).reason).toBe("wrong username or password");
       await visit.link.close();
       expect(visit.closings.length).toBe(1);
     });

@@ -3,10 +3,10 @@ import { english, type Texts } from "../../nara/base/texts.ts";
 
 /** Only Node has these codes, so no page shows them. */
 const networkReasons: Readonly<Record<string, string>> = {
-  ECONNREFUSED: "nobody answers at",
+  ECONNREFUSED: "no response from",
   ENOTFOUND: "there is no such host:",
   EAI_AGAIN: "the host's name cannot be looked up:",
-  ETIMEDOUT: "no answer in time from",
+  ETIMEDOUT: "timed out connecting to",
   EHOSTUNREACH: "there is no route to",
   ENETUNREACH: "there is no route to",
   ECONNRESET: "the connection was cut by",

@@ -151,7 +151,7 @@ test("a broker that does not answer CONNECT in 10 s is given up", async () => {
   vi.advanceTimersByTime(9_999);
   expect(alice.link.publish("nara/plaza/howdy", bytes("hey"), 0)).toBe(false);
   vi.advanceTimersByTime(1);
-  expect(await alice.closed).toBe("no answer in time from ws://plaza.example/");
+  expect(await alice.closed).toBe("timed out connecting to ws://plaza.example/");
   expect(vi.getTimerCount()).toBe(0);
 });
 
@@ -172,7 +172,7 @@ test("a broker that is silent for 45 s is given up", async () => {
   vi.advanceTimersByTime(44_999);
   expect(alice.link.publish("nara/plaza/howdy", bytes("hey"), 0)).toBe(true);
   vi.advanceTimersByTime(1);
-  expect(await alice.closed).toBe("the plaza stopped answering");
+  expect(await alice.closed).toBe("the plaza stopped responding");
   vi.advanceTimersByTime(0);
   expect(vi.getTimerCount()).toBe(0);
 });
@@ -195,7 +195,7 @@ test("a broker whose answer to a ping waits behind other messages is not given u
     expect(alice.link.publish("nara/plaza/howdy", bytes("hey"), 0)).toBe(true);
   }
   vi.advanceTimersByTime(15_000);
-  expect(await alice.closed).toBe("the plaza stopped answering");
+  expect(await alice.closed).toBe("the plaza stopped responding");
 });
 
 test("leaving waits until QoS 1 is acknowledged, then says DISCONNECT", async () => {
@@ -284,7 +284,7 @@ test("messages of a broker that has not let us in are not heard", async () => {
 test("what comes in the same bytes after a refusal is not heard", async () => {
   const alice = await connect();
   alice.says({ cmd: "connack", returnCode: 5, sessionPresent: false }, welcome, howdy("hey"));
-  expect(await alice.closed).toContain("does not let us in");
+  expect(await alice.closed).toContain("not authorised");
   expect(alice.heard).toEqual([]);
 });
 

@@ -42,26 +42,19 @@ export const common = {
   /** One word for each of the three traits. */
   character: ({ agreeableness, sociability, chill }: Personality): readonly string[] => [
     fifthOf(agreeableness, ["contrary", "stubborn", "fair-minded", "easy-going", "sweet-tempered"]),
-    fifthOf(sociability, ["solitary", "shy", "sociable", "outgoing", "very outgoing"]),
+    fifthOf(sociability, ["solitary", "shy", "sociable", "outgoing", "the life of the party"]),
     fifthOf(chill, ["excitable", "restless", "steady", "calm", "unbothered"]),
   ],
   buzz: { quiet: "quiet", humming: "humming", buzzing: "buzzing", allAbuzz: "all abuzz" },
-  /** "copies bob's style" for the trend `bob-style`, unless bob wears it. */
+  /** "copying bob's style" for the trend `bob-style`, unless bob wears it. */
   trend: (trend: string, wearer: string): string =>
-    trend === trendNameOf(wearer) ? "has started a trend" : `copies ${founderOf(trend)}'s style`,
+    trend === trendNameOf(wearer) ? "started a trend" : `copying ${founderOf(trend)}'s style`,
   online: {
-    ONLINE: "online",
-    OFFLINE: "offline",
-    MISSING: "missing",
-    UNKNOWN: "was online",
-    "": "not seen yet",
-  },
-  onlineMeaning: {
-    ONLINE: "It is online.",
-    OFFLINE: "It said chau and left.",
-    MISSING: "It is silent, but did not say chau.",
-    UNKNOWN: "It was online when your nara lost its connection.",
-    "": "Other naras mentioned it.",
+    ONLINE: "awake",
+    OFFLINE: "asleep",
+    MISSING: "dozing",
+    UNKNOWN: "recently awake",
+    "": "not met yet",
   },
 };
 
@@ -76,7 +69,7 @@ export const titles = {
     nara: (name) => name,
     game: (name) => `Game with ${name}`,
     invite: () => "Invite a friend",
-    accept: () => "An invitation to be friends",
+    accept: () => "Friend invitation",
     event: () => "Event",
     aura: () => "Aura",
     clout: () => "Clout",
@@ -88,7 +81,7 @@ export const titles = {
     notebook: () => "Notebook",
     signIn: () => "Sign in",
     recovery: () => "Recovery",
-    keep: () => "Keep this creature",
+    keep: () => "Keep this nara",
     readers: (website) => `Readers of ${website}`,
     settings: () => "Settings",
     hood: () => "Under the hood",
@@ -98,10 +91,10 @@ export const titles = {
 
 /** What the first paint shows: the start, the navigation, and my nara. */
 export const firstScreen = {
-  starting: "Your nara is starting…",
+  starting: "Your nara is waking up…",
   /** Below the name of the nara. */
-  isStarting: "is starting…",
-  skipToContent: "Skip to the content",
+  isStarting: "is waking up…",
+  skipToContent: "Skip to content",
   navigation: "Main",
   pages: { home: "Home", neighbours: "Neighbours", post: "Post", me: "Me" },
   yourNara: "Your nara",
@@ -111,22 +104,22 @@ export const firstScreen = {
 /** In the place of a part of the page that has failed. */
 export const broken = {
   title: "Something went wrong",
-  notLoaded: "This could not be loaded. Check your connection. The page keeps trying.",
-  notShown: "This could not be shown.",
+  notLoaded: "Couldn't load this. Check your connection while we keep trying.",
+  notShown: "Couldn't show this.",
   tryAgain: "Try again",
-  reload: "Reload the page",
+  reload: "Reload page",
 };
 
 /** Why the page gets no answer from its nara. */
 export const client = {
-  restarted: "Your nara restarted in the meantime. Please try again.",
-  noAnswer: "Your nara did not answer. Please try again.",
+  restarted: "Your nara just restarted. Try again.",
+  noAnswer: "Your nara didn't respond. Try again.",
   outdated:
-    "This page is outdated, and loading it again did not help. Close all its tabs and open it again.",
+    "This page is out of date, and reloading didn't help. Close all its tabs, then open it again.",
   trouble: {
-    unreachable: "The program of your nara could not be loaded. Check your connection.",
-    outdated: "Your nara is being updated.",
-    silent: "Your nara does not answer. Trying again…",
+    unreachable: "Couldn't load your nara. Check your connection.",
+    outdated: "Updating your nara…",
+    silent: "Your nara isn't responding. Retrying…",
   },
 };
 
@@ -135,11 +128,11 @@ export const sharing = {
   copy: "Copy",
   copied: "Copied",
   share: "Share",
-  linkCopied: "The link was copied.",
+  linkCopied: "Link copied",
   embed: "Embed",
   preview: (name: string) => `Preview of ${name}`,
-  copyLine: "Copy this line into any website:",
-  sleepsWhileClosed: "While the page of a nara is closed, readers see it asleep.",
+  copyLine: "Paste this into your website:",
+  sleepsWhileClosed: "Visitors see it asleep while its page is closed.",
   villageLink: "Meet the naras",
-  villageLine: <Part>(line: Part) => ["Or show the readers of your website as naras: ", line],
+  villageLine: <Part>(line: Part) => ["Or turn your website's readers into naras: ", line],
 };

@@ -2,37 +2,37 @@
 export const devices = {
   code: {
     label: "Code",
-    invalid: "Check the code for typos. It has 21 letters and digits.",
+    invalid: "That code doesn't look right. Check all 21 characters for typos.",
     enterInstead: "Enter a code instead",
     showInstead: "Show a code instead",
     scan: "Scan",
     camera: "Camera",
-    noCamera: "The camera cannot be used. Type the code instead.",
+    noCamera: "Couldn't use the camera. Type the code instead.",
     picture: "QR code for the other device",
   },
   add: {
     title: "Add a device",
     onlyThisComputer: <Part>(host: string, command: Part) => [
-      `A phone cannot open this page at ${host}, because this address works on this computer only. The server must run with `,
+      `${host} only works on this computer. To use a phone, start the server with `,
       command,
-      ". On the phone, open the address that it prints.",
+      " and open the address it prints.",
     ],
-    scanThere: "Scan this code with the other device to use your nara there too.",
-    preparing: "Preparing…",
-    newCode: "Show a new code",
+    scanThere: "Scan this code with your other device to use your nara there too.",
+    preparing: "Getting a code…",
+    newCode: "Get a new code",
     typeThere: (isSecondWay: boolean) =>
-      `${isSecondWay ? "Or open" : "Open"} this page on the other device, choose “I already have a nara”, and type this code:`,
+      `${isSecondWay ? "Or open" : "Open"} this page on your other device, choose “I already have a nara” and enter this code:`,
     warning:
-      "The code works once, for five minutes. Don't share it: anyone who has it gets your nara.",
+      "The code works once and expires in five minutes. Don't share it: anyone who has it can take your nara.",
     enterCode:
-      "If the other device shows a code, scan or enter it here. Never enter a code from a message or a website: its sender would get your nara.",
+      "Scan or enter the code shown on your other device. Never use a code from a message or a website: whoever sent it would get your nara.",
     send: "Send",
     sending: "Sending your nara…",
-    sent: "Sent. Continue on the other device.",
+    sent: "Sent. Continue on your other device.",
     notSynced:
-      "Your latest changes are not backed up on the server, so they will be missing on the other device for now.",
+      "Your latest changes haven't been backed up, so they won't be on your other device yet.",
     noSync:
-      "Sync is off, so your friends, letters and album will not follow. To take them along, save a backup and restore it on the other device.",
+      "Sync is off, so your friends, letters and album won't come along. To bring them, save a backup and restore it on your other device.",
   },
   signIn: {
     title: "I already have a nara",
@@ -41,47 +41,48 @@ export const devices = {
     device: "Use another device",
     file: "Use a backup file",
     pasteLink: "Paste your recovery link",
-    openThere: "On the other device, open Me › Settings › Add a device.",
+    openThere: "On your other device, go to Me › Settings › Add a device.",
     enterThere: "Choose “Enter a code instead” there, then scan or type this code:",
-    enterHere: "Then scan or type its code here.",
+    enterHere: "Then scan or type the code it shows.",
     stillInSafari:
-      "Is your nara in Safari? Open it there, choose Me › Settings › Add a device, and copy the code. Then paste it here.",
+      "Is your nara in Safari? Open it there, go to Me › Settings › Add a device, then copy the code and paste it here.",
     continue: "Continue",
     looking: "Looking for your nara…",
   },
   found: {
     title: "Nara found",
     ready: (name: string) =>
-      `This is ${name}. Continue only if it is yours. If somebody sent you this link or code, they could read everything you write.`,
+      `This is ${name}. Only continue if it's yours. If someone sent you this link or code, they could read everything you write.`,
     replaces: (name: string) =>
-      `It replaces ${name} on this device. For a day, you can undo this in Settings.`,
+      `It will replace ${name} on this device. You have a day to undo this in Settings.`,
     accept: (name: string) => `Continue as ${name}`,
     cancel: "Cancel",
   },
   /** Instead of the texts above, if the nara comes from a website. */
   kept: {
-    title: "Keep this creature",
-    nothingThere: "The creature did not arrive. Choose “Keep this creature” on the website again.",
+    title: "Keep this nara",
+    nothingThere:
+      "Your nara didn't arrive. Go back to the website and choose “Keep this nara” again.",
     ready: (name: string) =>
-      `${name} can live on this page from now on. Keep it only if you chose “Keep this creature” on a website yourself. It keeps its name, so that website can still recognise it.`,
+      `${name} is ready to move in. Only continue if you chose “Keep this nara” on a website yourself. Its name stays the same, so that site can still recognise it.`,
     accept: (name: string) => `Keep ${name}`,
   },
   offer: {
     why: "Make sure you can get your nara back if you lose this device.",
     setUp: "Set up recovery",
     saveBackup: "Save a backup",
-    decline: "No, thanks",
+    decline: "No thanks",
   },
   recovery: {
     withPasskey:
-      "A passkey or a recovery link brings back your nara on any device, with its friends and letters.",
-    withLink: "A recovery link brings back your nara on any device, with its friends and letters.",
-    needsSync: "Passkeys and recovery links work only while sync is on. Save a backup instead.",
+      "Use a passkey or recovery link to get your nara back on any device, friends and letters included.",
+    withLink:
+      "Use a recovery link to get your nara back on any device, friends and letters included.",
+    needsSync: "Passkeys and recovery links only work with sync on. Save a backup instead.",
     passkeys: (count: number) =>
-      `You have created ${count === 1 ? "a passkey" : `${count} passkeys`}.`,
+      `You've created ${count === 1 ? "a passkey" : `${count} passkeys`}.`,
     addPasskey: "Create a passkey",
-    passkeyAdded:
-      "Your passkey is ready. Keep the recovery link too, in case you lose the passkey.",
+    passkeyAdded: "Your passkey is ready. Save the recovery link too, just in case.",
     showLink: "Show recovery link",
     keepLink:
       "Keep this link somewhere safe, such as a password manager. Anyone who has it can use your nara and read your letters.",
@@ -93,53 +94,50 @@ export const devices = {
       "This removes your nara and all its data from this device. Your other devices stay signed in.",
     syncing: "Backing up…",
     risks: {
-      none: "Everything is backed up. You will need your passkey or recovery link to sign in again.",
+      none: "Everything's backed up. You'll need your passkey or recovery link to sign back in.",
       onlyCopy:
-        "This may be the only copy of your nara. Without a backup, you will lose it for good.",
-      unsynced:
-        "Your latest changes are only on this device. Without a backup, you will lose them.",
-      onlyLink: "Save this link first. You will need it to sign in again.",
+        "This may be the only copy of your nara. Without a backup, you'll lose it for good.",
+      unsynced: "Your latest changes are only on this device. Without a backup, you'll lose them.",
+      onlyLink: "Save this link first. You'll need it to sign back in.",
       noWayBack:
-        "You have no passkey or recovery link. Unless you have another device or a backup, you will not be able to sign in again.",
+        "You have no passkey or recovery link. Without another device or a backup, you won't be able to sign back in.",
       unknown:
-        "Any changes that this device has not synced will be lost. To check, choose “Use here” first.",
+        "You'll lose any changes this device hasn't synced. To check, choose “Use here” first.",
     },
-    alsoReplaced: "Naras that you replaced on this device are removed too.",
+    alsoReplaced: "Any naras you replaced on this device will be removed too.",
   },
   noNara: {
     reasons: {
       requested:
-        "A nara is a small creature that lives in your browser. While this page is open, it meets others.",
+        "A nara is a little creature that lives in your browser. It makes friends while you're here and dreams while you're away.",
       unavailable:
-        "The server cannot be reached. If you had a nara in this browser, please wait: it will return when the connection does.",
+        "Can't reach the server. If you had a nara in this browser, it'll be back as soon as the connection is.",
       "not-found":
-        "This browser had a nara, but the server could not find its copy. Try again later, or sign in another way.",
+        "You had a nara in this browser, but its backup couldn't be found. Try again later, or sign in another way.",
     },
     startAnew: "Start with a new nara",
   },
   otherDevice: {
     title: "Your nara is open on another device",
-    explanation: (name: string) => `${name} runs on one device at a time.`,
-    syncOff: "Sync is off. Each letter arrives on only one device.",
+    explanation: (name: string) => `${name} can only be awake on one device at a time.`,
+    syncOff: "Sync is off, so each letter reaches only one device.",
     useHere: "Use here",
   },
   otherTab: {
-    title: (name: string) => `${name} runs in another tab`,
-    explanation:
-      "Your nara can run in one tab only. It continues here when you close the other tab.",
+    title: (name: string) => `${name} is open in another tab`,
+    explanation: "Close the other tab to continue here.",
   },
   errors: {
-    noConnection: "The server cannot be reached. Check the connection, and try again.",
+    noConnection: "Can't reach the server. Check your connection and try again.",
     busy: "The server is busy. Try again in a few minutes.",
     codeUsed: "This code has already been used. Get a new one.",
     unknownCode: (host: string) =>
-      `This code is wrong, used or expired. Get a new one, and check that ${host} is open on both devices.`,
-    badLink: "This link is incomplete. Check that you copied all of it.",
+      `This code is wrong, used or expired. Get a new one, and make sure both devices are on ${host}.`,
+    badLink: "This link is incomplete. Make sure you copied all of it.",
     notFound:
-      "The server has no copy of this nara. Sync may have been turned off. Use another device or a backup file.",
+      "There's no online backup of this nara. Sync may have been turned off. Use another device or a backup file.",
     passkeyCancelled:
-      "The passkey request was cancelled or failed. Try again, or use a recovery link.",
-    passkeyUnsupported:
-      "This passkey provider does not work with nara. Use a recovery link instead.",
+      "The passkey request was cancelled or didn't work. Try again, or use a recovery link.",
+    passkeyUnsupported: "This passkey provider isn't supported. Use a recovery link instead.",
   },
 };

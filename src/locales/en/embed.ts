@@ -2,12 +2,12 @@
 
 /** Frames on other websites. `/embed.js` contains these texts in all languages, so they must stay few. */
 export const embed = {
-  villageTitle: "Naras who read this website",
+  villageTitle: "This site's readers, as naras",
 };
 
 /** The frame and the picture of one nara. */
 export const frame = {
-  notMet: "Nobody here has met it yet.",
+  notMet: "No one here has met this nara yet.",
   noConnection: "No connection.",
   asleep: "asleep",
   visit: "Visit",
@@ -15,41 +15,41 @@ export const frame = {
   unnamedTarget: "my friend",
   /** What it says when a reader touches it in its sleep, by its temper. */
   stirring: {
-    calm: ["mm. five more years.", "i was a hill just now.", "stay. it is warm here."],
-    shy: ["…is somebody there?", "i am not here. i am a pillow.", "oh. that was nice."],
-    proud: ["i am not asleep. i am thinking.", "do you have an appointment?", "you may go on."],
-    lively: ["hee hee… the moon tickles", "i am up! i am… zzz", "wait, i was winning!"],
+    calm: ["mm. five more years.", "i was a hill just now.", "stay. it's warm here."],
+    shy: ["…is someone there?", "i'm not here. i'm a pillow.", "oh. that was nice."],
+    proud: ["i'm not asleep. i'm thinking.", "do you have an appointment?", "you may continue."],
+    lively: ["hee hee… the moon tickles", "i'm up! i'm… zzz", "wait, i was winning!"],
   },
   patted: {
     calm: ["mm. good hand.", "no hurry."],
     shy: ["oh! hello.", "nobody saw that, right?"],
-    proud: ["a little to the left.", "i allow it."],
+    proud: ["a little to the left.", "i'll allow it."],
     lively: ["again! again!", "a reader! for me!"],
   },
   /** A nara that nobody has met is shown as an egg. */
-  egg: ["knock knock?", "not yet.", "who is out there?"],
+  egg: ["knock knock?", "not yet.", "who's out there?"],
 };
 
 /** The readers of a website as naras. */
 export const village = {
-  starting: "The readers of this website appear here…",
-  readersHere: (count: number) => (count === 1 ? "1 reader is here" : `${count} readers are here`),
+  starting: "Looking for other readers…",
+  readersHere: (count: number) => (count === 1 ? "1 reader here" : `${count} readers here`),
   you: "You",
   yourNaraNamed: (name: string) => `${name}, your nara`,
-  nobodyMet: "Looking for the others…",
+  nobodyMet: "Seeing who's around…",
   /** Two or more naras do the same. They can be readers or residents. */
   crowds: {
-    greet: (count: number) => `${count} naras come to see you`,
-    arrive: (count: number) => `${count} naras come online`,
-    leave: (count: number) => `${count} naras say goodbye and leave`,
+    greet: (count: number) => `${count} naras come over to say hi`,
+    arrive: (count: number) => `${count} naras turn up`,
+    leave: (count: number) => `${count} naras wave goodbye`,
   },
-  chooseNara: "Choose a nara to wave, tease or play",
+  chooseNara: "Pick a nara to wave, tease or play",
   residentChosen: (name: string) => `${name} lives here. Wave, tease or play`,
-  readerChosen: (name: string) => `${name} is a reader, too. Wave, tease or play`,
+  readerChosen: (name: string) => `${name} is reading too. Wave, tease or play`,
   waitingFor: (name: string) => `Waiting for ${name}…`,
-  othersHidden: (name: string) => `The others are hidden. You are ${name}`,
-  showOthers: "Show the others",
-  hideOthers: "Hide the others",
+  othersHidden: (name: string) => `Others are hidden. You're ${name}`,
+  showOthers: "Show others",
+  hideOthers: "Hide others",
   sayHello: "Say hello",
   wave: "Wave",
   tease: "Tease",
@@ -57,24 +57,27 @@ export const village = {
   back: "Back",
   whatIsThis: "What is this?",
   explanation: <Part>(name: Part) => [
-    "Everybody who reads this website now is a small creature here, called a nara. Two more are programs that live here. You are ",
+    "Everyone reading this site right now appears as a little creature called a nara, along with two characters who live here. You're ",
     name,
     ".",
   ],
-  keepExplanation:
-    "If you keep your creature, it moves to a page of its own and meets others there.",
-  keep: "Keep this creature",
+  keepExplanation: "Keep yours, and it gets a page of its own, with new neighbours.",
+  keep: "Keep this nara",
   bringOwn: "Bring my own nara",
-  continueInWindow: (name: string) => `Go on in the new window. Until then, ${name} stays here.`,
-  guestMoved: (name: string) => `${name} lives on your own page now. Here, you are a new creature.`,
+  continueInWindow: (name: string) => `Continue in the new window. ${name} will wait here.`,
+  guestMoved: (name: string) => `${name} has moved to its own page, so you have a new nara here.`,
   meetReaders: <Part>(website: Part) => ["Meet the readers of ", website, "?"],
   meetExplanation: <Part>(name: Part) => [
     name,
-    " leaves its neighbours and goes to those who read this website now. Its memories wait here.",
+    " will leave the village for a while to join whoever's reading. Its memories will be here when it's back.",
   ],
-  meetWarning: "The readers and the website see its name, so they can recognise it elsewhere.",
-  goThere: "Go there",
-  amongReaders: <Part>(name: Part, website: Part) => [name, " is among the readers of ", website],
-  keepPageOpen: "Keep this page open while you read there. Your nara goes home when you close it.",
+  meetWarning: "The site and its readers will see its name, so they could recognise it elsewhere.",
+  goThere: "Let's go",
+  amongReaders: <Part>(name: Part, website: Part) => [
+    name,
+    " is visiting the readers of ",
+    website,
+  ],
+  keepPageOpen: "Keep this page open while you read. Close it, and your nara comes home.",
   goHome: "Go home",
 };

@@ -103,29 +103,29 @@ const { duration } = common;
 
 /** Notices about the connection, the clock, a replaced nara, and a new version. */
 export const notices = {
-  notUpToDate: (why: string) => `This page is not up to date. ${why}`,
-  switchedOff: "Your nara stays away from the others.",
+  notUpToDate: (why: string) => `This page may be out of date. ${why}`,
+  switchedOff: "Your nara is offline.",
   noConnection: "No connection.",
   refused: (untranslatedDetail: string) =>
-    `The server says no: ${untranslatedDetail.replace(/\.$/, "")}.`,
-  failedPostcard: "One of your postcards has not come back.",
-  offlineOnPurpose: "You chose this under the hood.",
+    `The server refused the connection: ${untranslatedDetail.replace(/\.$/, "")}.`,
+  failedPostcard: "One of your postcards hasn't come back.",
+  offlineOnPurpose: "You can reconnect it in Under the hood.",
   nextTryIn: (offlineMs: number, waitMs: number) =>
-    `Offline for ${duration(offlineMs)}. Next try in ${duration(waitMs)}.`,
-  nextTryNow: (offlineMs: number) => `Offline for ${duration(offlineMs)}. Next try now.`,
-  checkConnection: "Check the connection",
+    `Offline for ${duration(offlineMs)}. Retrying in ${duration(waitMs)}.`,
+  nextTryNow: (offlineMs: number) => `Offline for ${duration(offlineMs)}. Retrying now…`,
+  checkConnection: "Connection details",
   /** @param skewMs negative if the clock of this device is behind */
   wrongClock: (skewMs: number) =>
-    `The clock of this device is ${duration(Math.abs(skewMs))} ${skewMs > 0 ? "ahead of" : "behind"} the clocks of the neighbours. Please set the clock, because neighbours reject messages with a wrong time.`,
+    `Your device's clock is ${duration(Math.abs(skewMs))} ${skewMs > 0 ? "fast" : "slow"}. Set it to the right time so your messages get through.`,
   replaced: <Part>(present: Part, former: Part) => [
     present,
-    " lives here now, instead of ",
+    " has moved in, replacing ",
     former,
     ".",
   ],
   bringBack: <Part>(former: Part) => ["Bring back ", former],
   dismiss: "Dismiss",
-  newVersion: "There is a new version.",
+  newVersion: "A new version is available.",
   update: "Update",
   updateAnyway: "Update anyway",
   updating: "Updating…",
@@ -133,23 +133,23 @@ export const notices = {
 
 /** How the page is installed as an app. */
 export const install = {
-  offer: "Put your nara on the home screen?",
+  offer: "Add your nara to your home screen?",
   install: "Install",
   showHow: "Show me how",
-  decline: "No, thanks",
+  decline: "No thanks",
   howToOnIos:
-    "To put your nara on the home screen, tap Share, then “Add to Home Screen”. If the new app asks for a code, copy it here from Me › Settings › Add a device.",
+    "To install, tap Share, then “Add to Home Screen”. If the app asks for a code, get one here in Me › Settings › Add a device.",
 };
 
 /** The notice that says why the nara is not stored. */
 export const storage = {
   denied:
-    "This browser does not let this page store anything, so your nara lives only until you close it. To keep your nara, save a backup, allow cookies here, and restore the backup.",
-  full: "This browser has no space left. Changes can't be saved, and your nara may be lost when you close this page. Free some space.",
+    "Your browser is blocking storage, so your nara will be gone when you close this page. To keep it, save a backup, allow cookies for this site, then restore the backup.",
+  full: "Your browser is out of space and can't save changes. Free some up before you close this page, or you may lose your nara.",
   damaged:
-    "The storage of this browser is damaged, or holds another nara. Your nara may be lost when you close this page.",
-  cleared: "This browser has deleted your nara. Changes can't be saved until you store it again.",
-  storeAgain: "Store it again",
+    "Your browser's storage is damaged or holds a different nara. Save a backup before you close this page, or you may lose yours.",
+  cleared: "Your browser has deleted your nara's data. Put it back to keep saving changes.",
+  storeAgain: "Put it back",
   save: "Save a backup",
   notNow: "Not now",
 };

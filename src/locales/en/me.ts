@@ -2,77 +2,77 @@
 
 /** The page about my nara. */
 export const me = {
-  character: (traits: readonly string[], mood: string) => `${traits.join(", ")}; now ${mood}`,
+  character: (traits: readonly string[], mood: string) =>
+    `${traits.join(", ")} · ${mood} right now`,
   places: {
-    nara: { label: "Its life", meaning: "Its days and its friends" },
-    album: { label: "Album", meaning: "Postcards, stamps and games" },
-    settings: { label: "Settings", meaning: "Nickname, language, backup" },
-    about: { label: "Help", meaning: "What is a nara?" },
+    nara: { label: "Profile", meaning: "How the neighbours see you" },
+    album: { label: "Album", meaning: "Dreams, presents and postcards" },
+    settings: { label: "Settings", meaning: "Name, language, backup" },
+    about: { label: "Help", meaning: "What's a nara?" },
     hood: { label: "Under the hood", meaning: "Events, connection, notebook" },
   },
 };
 
-/** The note and the friends that keep it. */
+/** The private note and the confidants that store it. */
 export const notebook = {
   title: "Notebook",
   open: "Open notebook",
-  introduction: "Friends of your nara keep this note for you. Only you can read it.",
+  introduction: "A private note. Your neighbours store encrypted copies that only you can read.",
   note: "Your note",
-  tooLong: (bytes: number) => `The note is ${bytes === 1 ? "1 byte" : `${bytes} bytes`} too long.`,
-  notSaved: "Not saved yet.",
+  tooLong: (bytes: number) => `Your note is ${bytes === 1 ? "1 byte" : `${bytes} bytes`} too long.`,
+  notSaved: "Unsaved changes",
   discard: "Discard changes",
   saving: "Saving…",
   saved: "Saved.",
   safety: {
-    offline: "No connection. Your nara asks your friends for your note when it is back.",
-    searching: "Asking your friends for your note…",
-    noNote: "No friend keeps a note for you.",
-    onlyHere: "Your note is saved on this device. Friends get it when your nara meets them.",
+    offline: "You're offline. Your nara will look for your note once you're back online.",
+    searching: "Asking the neighbours for your note…",
+    noNote: "No saved note found.",
+    onlyHere: "Saved on this device. The neighbours will get a copy when they're around.",
     notKept:
-      "No friend keeps your note at the moment. Leave the page open until one does, or the note will be lost.",
+      "Your note isn't backed up. Keep this page open until a neighbour has a copy, or you'll lose it.",
     keptByFew: (count: number, wanted: number) =>
-      `${count} of ${wanted} friends ${count === 1 ? "keeps" : "keep"} your note. Looking for more.`,
-    safe: "Your note is safe with these friends.",
+      `${count} of ${wanted} copies stored. Looking for more neighbours…`,
+    safe: "Your note is safe with these neighbours.",
   },
-  unsavedText: "Unsaved text of your notebook",
-  draftWarning: "Your notebook has unsaved text. Copy it first, or it may be lost.",
-  earlierFound: "An earlier note was found",
-  earlierIsNotKept: "Use it or copy it. It is removed when you save.",
+  unsavedText: "Unsaved text from your notebook",
+  draftWarning: "Your notebook has unsaved text. Copy it first so you don't lose it.",
+  earlierFound: "Earlier note found",
+  earlierIsNotKept: "Saving will delete it, so use it or copy it first.",
   useEarlier: "Use this note",
-  friendsTitle: "Friends who keep the note",
-  howSafe: "Your note is also saved on your devices and in your backups.",
+  friendsTitle: "Confidants",
   keptForOthers: (owners: number) =>
     owners === 0
       ? ""
-      : `Your nara keeps ${owners === 1 ? "a note" : `${owners} notes`} for others, too.`,
+      : `Your nara is looking after ${owners === 1 ? "a note" : `${owners} notes`} for others.`,
 };
 
 /** The help. It explains nara to somebody who has never heard of it. */
 export const about = {
   whatItIs:
-    "A nara is a small creature that lives in this page. Nobody else has this one. It meets other naras, teases them, carries their postcards, and remembers what it hears, hazily.",
+    "A nara is a little creature that lives in this page, and yours is one of a kind. It teases the neighbours, carries their postcards and remembers it all, hazily.",
   questions: [
     {
       question: "What do I have to do?",
       answer:
-        "Nothing. It has ideas of its own, and it cannot starve. Touch it, give it a nickname, wave at a neighbour, or send a postcard.",
+        "Nothing. It never goes hungry, and it has ideas of its own. Give it a pat, wave at a neighbour, or invite a friend and write to each other.",
     },
     {
-      question: "Are the neighbours people?",
+      question: "What happens when I close the page?",
       answer:
-        "Some are the naras of people like you. Their names stand on a filled label, and they come first. The others are residents. Residents are programs: no person is behind what they say.",
+        "Your nara goes to sleep and dreams about its day. Each day you come back, there's a new dream for your album. Stay away as long as you like: you won't miss anything.",
     },
     {
-      question: "What if I close the page?",
+      question: "Are the neighbours real people?",
       answer:
-        "Your nara sleeps until you come back. Then the neighbours tell it what it has missed. Settings shows whether it is backed up.",
+        "The ones with a coloured name tag are. The rest are residents, characters who live in the village. Get to know them and they'll tell you their stories, and bring you the odd present.",
     },
     {
       question: "Who can read my letters?",
       answer:
-        "You and your friend. The server stores them only in encrypted form. With sync on, a cookie restores your nara if the browser deletes it. The secret in that cookie passes through the server, so you have to trust whoever runs this site.",
+        "You and your friend. The server only stores them encrypted. With sync on, a cookie brings your nara back if the browser deletes it. That cookie's secret passes through the server, so you do have to trust whoever runs this site.",
     },
   ],
   cannotInstall:
-    "This page cannot be installed as an app, because its address does not begin with https. Ask its operator for such an address.",
+    "This site doesn't use https, so it can't be installed as an app. Ask whoever runs it to turn https on.",
 };

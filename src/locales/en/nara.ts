@@ -6,10 +6,10 @@ export const kindNames = {
   chau: "Goodbyes",
   checkpoint: "Checkpoints",
   "hey-there": "Arrivals",
-  observation: "Who is awake",
-  ping: "Distances",
+  observation: "Observations",
+  ping: "Pings",
   seen: "Sightings",
-  social: "Teases, waves and post",
+  social: "Social",
 };
 
 /** What the events say. Each kind of event chooses its text in `describe`. */
@@ -22,47 +22,47 @@ export const events = {
     detail: "see you later",
   }),
   checkpoint: (name: string, voters: number, restarts: bigint, hours: bigint) => ({
-    text: `${voters} naras agreed how long ${name} has been awake`,
-    detail: `${restarts} restarts, ${hours || "under 1"} h awake`,
+    text: `${voters} naras agreed on ${name}'s uptime`,
+    detail: `${restarts} ${restarts === 1n ? "restart" : "restarts"}, ${hours || "under 1"} h awake`,
   }),
   restart: (name: string, count: bigint) => ({
     text: `${name} woke up again`,
-    detail: count > 1n ? `for the ${ordinal(count)} time` : "a first time for everything",
+    detail: count > 1n ? `for the ${ordinal(count)} time` : "there's a first time for everything",
   }),
-  backfill: (name: string) => ({ text: `somebody remembers ${name}`, detail: "from earlier" }),
+  backfill: (name: string) => ({ text: `someone remembers ${name}`, detail: "from way back" }),
   firstSeen: (name: string) => ({
     text: `${name} is new around here`,
-    detail: "never seen before",
+    detail: "a fresh face",
   }),
   state: {
     ONLINE: (name: string) => ({ text: `${name} is here`, detail: "the lamp is lit again" }),
     OFFLINE: (name: string) => ({ text: `${name} is away`, detail: "the shutters are closed" }),
-    MISSING: (name: string) => ({ text: `${name} is missing`, detail: "nobody has heard a step" }),
+    MISSING: (name: string) => ({ text: `${name} has gone quiet`, detail: "not a peep" }),
   },
   stillHere: (name: string) => ({ text: `${name} is still here`, detail: "a light in the window" }),
   /** @param distance from 0 for the nearest to 4 */
   ping: (actor: string, target: string, ms: string, distance: number) => ({
-    text: `${actor} measured the distance to ${target}`,
+    text: `${actor} pinged ${target}`,
     detail: `${ms} ms, ${distances[distance]}`,
   }),
   seen: (actor: string, target: string, via: string) => ({
     text: `${actor} came across ${target}`,
-    detail: channels.get(via) ?? `by way of ${via}`,
+    detail: channels.get(via) ?? `via ${via}`,
   }),
   /** By the action of a social event. */
   social: {
     tease: (actor: string, target: string) => `${actor} teases ${target}`,
     wave: (actor: string, target: string) => `${actor} waves at ${target}`,
-    stamp: (actor: string, target: string) => `${actor} answers the postcard of ${target}`,
+    stamp: (actor: string, target: string) => `${actor} replies to ${target}'s postcard`,
     online: (_: string, target: string) => `${target} is here`,
     offline: (_: string, target: string) => `${target} has left`,
-    "journey-pass": (actor: string, target: string) => `${actor} passed on a postcard of ${target}`,
-    "journey-complete": (_: string, target: string) => `a postcard of ${target} has returned`,
-    "journey-timeout": (_: string, target: string) => `a postcard of ${target} was not seen again`,
-    "stash-stored": (actor: string, target: string) => `${actor} keeps a note of ${target}`,
+    "journey-pass": (actor: string, target: string) => `${actor} passed on ${target}'s postcard`,
+    "journey-complete": (_: string, target: string) => `${target}'s postcard came home`,
+    "journey-timeout": (_: string, target: string) => `${target}'s postcard got lost`,
+    "stash-stored": (actor: string, target: string) => `${actor} is looking after ${target}'s note`,
     other: (actor: string, target: string) => `${actor} talks about ${target}`,
   },
-  noticed: (actor: string) => `${actor} noticed it`,
+  noticed: (actor: string) => `spotted by ${actor}`,
 };
 
 const distances = [
@@ -77,7 +77,7 @@ const channels: ReadonlyMap<string, string> = new Map([
   ["zine", "between the lines of a zine"],
   ["mesh", "in person"],
   ["ping", "by its echo"],
-  ["sync", "in somebody's memories"],
+  ["sync", "in someone's memories"],
 ]);
 
 function ordinal(count: bigint): string {
@@ -97,31 +97,31 @@ export const quips = {
     "they say {} keeps a calendar of its own reboots",
   ],
   "nice-number": [
-    "that is a number worth lighting a candle for",
+    "that's a number worth lighting a candle for",
     "{} counted all the way there without losing a finger",
-    "somebody bake a cake, {} reached a round one",
+    "someone bake a cake, {} hit a round number",
     "even the moon looked twice at that number of yours, {}",
   ],
   comeback: [
-    "look who found the way home: {}",
-    "{} returns, with dust on the boots and no explanation",
-    "we had almost given your chair away, {}",
+    "look who found their way home: {}",
+    "{} returns, with muddy boots and no explanation",
+    "we nearly gave your chair away, {}",
     "put the kettle on, {} is back from the fog",
   ],
   "trend-abandon": [
     "{} left the parade just as the drums got good",
-    "so {} is too cool for that by now",
+    "so {} is too cool for that now",
     "{} changed coats before the season did",
     "the fashion will miss you, {}, for a minute or two",
   ],
   newcomer: [
-    "welcome, {}! you are standing on my flowers",
-    "{} is so new that the label is still on",
+    "welcome, {}! you're standing on my flowers",
+    "{} is so new the label's still on",
     "careful, {} is still warm from the oven",
     "who ordered one {}?",
   ],
   random: [
-    "i found your marbles. i am keeping them",
+    "i found your marbles. i'm keeping them",
     "you still blush",
     "a small pebble, thrown with affection",
     "the snail beat you. it was asleep",
@@ -139,21 +139,22 @@ export const timeline = {
   howdySent: (name: string) => ({ text: `you say howdy to ${name}`, detail: "" }),
   howdy: (name: string, friends: number) => ({
     text: `${name} says howdy`,
-    detail: ["and waves", "and tells of a friend"][friends] ?? `and tells of ${friends} friends`,
+    detail:
+      ["and waves", "and mentions a neighbour"][friends] ?? `and mentions ${friends} neighbours`,
   }),
   keyConflict: (name: string) => ({
-    text: `somebody else calls itself ${name}`,
-    detail: "it has a different key, so your nara ignores it",
+    text: `someone else claims to be ${name}`,
+    detail: "its key doesn't match, so your nara ignores it",
   }),
   trend: {
     join: (founder: string) => ({
       text: `you copy ${styleOf(founder)}`,
-      detail: "others wear it",
+      detail: "it's all the rage",
     }),
-    start: () => ({ text: "you start a style of your own", detail: "somebody has to begin" }),
+    start: () => ({ text: "you start a style of your own", detail: "someone has to go first" }),
     leave: (founder: string) => ({
       text: `you give up ${styleOf(founder)}`,
-      detail: "it was fun",
+      detail: "fun while it lasted",
     }),
   },
   /** @param theirs undefined if it was not shown */
@@ -167,151 +168,149 @@ const ends = { won: "a win", lost: "a loss", drawn: "a draw", forfeited: "it gav
 
 /** Why a nara does not do what its owner wants. */
 export const refusals = {
-  readOnly: "Your nara only listens. You can change this in Me › Under the hood › Connection.",
-  notConnected: "Your nara is not connected. Try again in a minute.",
-  saidSame: "Your nara has just said the same. Try again later.",
-  notSent: "Your nara could not send it. Try again later.",
-  cannotReach: (name: string) => `Your nara cannot reach ${name}. Try again in a minute.`,
-  notMet: (name: string) => `Your nara has not met ${name} yet. Try again when it is online.`,
-  teasesItself: "Your nara cannot tease itself. Choose a neighbour.",
+  readOnly: "Your nara is in read-only mode. Turn it off in Me › Under the hood › Connection.",
+  notConnected: "Your nara is offline. Try again in a minute.",
+  saidSame: "You've just said that. Try again later.",
+  notSent: "Couldn't send that. Try again later.",
+  cannotReach: (name: string) => `Can't reach ${name}. Try again in a minute.`,
+  notMet: (name: string) => `You haven't met ${name} yet. Try again when they're awake.`,
+  teasesItself: "You can't tease yourself. Pick a neighbour.",
   justTeased: (name: string, minutes: number) =>
-    `Your nara has teased ${name}. Try again in ${minutes} min.`,
-  tooManyTeases: "Your nara has teased too often. Try again in a minute.",
-  tooManyWaves: "Your nara has sent too many greetings. Try again in a minute.",
-  nobodyKeepsNote: "Your note is not safe yet. Leave this page open until friends keep it.",
+    `You've just teased ${name}. Try again in ${minutes} min.`,
+  tooManyTeases: "Too many teases. Try again in a minute.",
+  tooManyWaves: "Too many waves. Try again in a minute.",
+  nobodyKeepsNote: "Your note isn't safe yet. Keep this page open until a neighbour has a copy.",
 
-  emptyPostcard: "The postcard is empty. Write a message first.",
+  emptyPostcard: "Your postcard is empty. Write a message first.",
   longPostcard: (most: number, over: number) =>
-    `A postcard holds ${most} characters. Shorten your message by ${over}.`,
-  noWayHome: "The postcard could not return to your nara now. Try again in a minute.",
-  noCarrier: "No neighbour can carry a postcard now. Try again in a minute.",
-  notTaken: (name: string) => `${name} did not take the postcard. Try again in a minute.`,
-  forgottenPostcard: "Your nara has forgotten this postcard. Choose another one.",
+    `A postcard fits ${most} characters. Shorten yours by ${over}.`,
+  noWayHome: "Postcards can't get back to you right now. Try again in a minute.",
+  noCarrier: "No one can carry a postcard right now. Try again in a minute.",
+  notTaken: (name: string) => `${name} didn't take your postcard. Try again in a minute.`,
+  forgottenPostcard: "That postcard is no longer available. Pick another one.",
 
-  unknownPlayer: (name: string) => `Wait until your nara has met ${name}.`,
-  stillPlaying: (name: string) => `Finish your present game with ${name} first.`,
-  tooManyGames: "Too many games. Wait for a minute.",
-  silentPlayer: (name: string) => `${name} does not answer. Play with another neighbour.`,
-  unreachablePlayer: (name: string) => `${name} cannot be reached. Try again in a minute.`,
-  unwillingPlayer: (name: string) => `${name} does not want to play now. Try again later.`,
-  stopped: "Your nara has stopped. Load the page again.",
+  unknownPlayer: (name: string) => `You can play once you've met ${name}.`,
+  stillPlaying: (name: string) => `Finish your game with ${name} first.`,
+  tooManyGames: "Too many games. Try again in a minute.",
+  silentPlayer: (name: string) => `${name} isn't answering. Try another neighbour.`,
+  unreachablePlayer: (name: string) => `Can't reach ${name}. Try again in a minute.`,
+  unwillingPlayer: (name: string) => `${name} doesn't feel like playing. Try again later.`,
+  stopped: "Your nara has stopped. Reload the page.",
 
-  stillVoting: "There is a vote about your nara already. Wait for its result.",
-  justStarted: "Your nara has just started. Try again in a few minutes.",
+  stillVoting: "A vote is already in progress. Wait for the result.",
+  justStarted: "Your nara has only just started. Try again in a few minutes.",
   notReportedYet:
-    "Your nara does not know yet when its neighbours first saw it. Try again in a few minutes.",
-  wasDisconnected: "Your nara was disconnected. Try again in a few minutes.",
-  hasCheckpoint: "Your nara has a new checkpoint already. Try again in ten minutes.",
+    "No neighbour has reported when it first saw your nara. Try again in a few minutes.",
+  wasDisconnected: "Your nara was offline recently. Try again in a few minutes.",
+  hasCheckpoint: "Your nara already has a recent checkpoint. Try again in ten minutes.",
   tooFewOnline: (needed: number, online: number) =>
-    `A vote needs ${needed} neighbours, but ${online} are online. Try again later.`,
-  // These follow "There is no new checkpoint:".
-  voteCutOff: "the connection to the plaza was lost during the vote",
-  noVotes: "no trusted neighbour voted. Perhaps the neighbours do not know your nara yet",
+    `A vote needs ${needed} neighbours online (currently ${online}). Try again later.`,
+  // These follow "Checkpoint failed:".
+  voteCutOff: "the plaza connection dropped during the vote",
+  noVotes: "no trusted neighbour voted. They may not know your nara yet",
   tooFewVotes: (votes: number, needed: number) =>
-    `only ${votes} neighbours voted, but ${needed} are needed`,
+    `only ${votes} of the ${needed} required votes came in`,
   noAgreement: (votes: number, needed: number) =>
-    `fewer than ${needed} of ${votes} votes were valid and the same, twice`,
-  invalidResult: "the agreed result is not valid",
+    `fewer than ${needed} of ${votes} votes were valid and in agreement after two rounds`,
+  invalidResult: "the agreed result is invalid",
 };
 
 /** Why a nara does not do something with a friend. */
 export const friends = {
-  noFriend: "This nara is not your friend. Invite it first.",
+  noFriend: "You're not friends yet. Send an invitation first.",
   tooManyFriends: (most: number) =>
-    `You have ${most} friends, and there is no room for more. Remove one first.`,
-  tooManyInvitations: (most: number) => `You have ${most} open invitations. Withdraw one first.`,
-  tooManyMuted: (most: number) => `You have muted ${most} naras. Unmute one first.`,
+    `You've reached the limit of ${most} friends. Remove one first.`,
+  tooManyInvitations: (most: number) => `You have ${most} pending invitations. Withdraw one first.`,
+  tooManyMuted: (most: number) => `You've muted ${most} naras. Unmute one first.`,
   tooManyRequests: (name: string) =>
     `${name} has too many friend requests waiting. Try again later, or send an invitation link.`,
   unknownInvitation:
     "This invitation has expired or was withdrawn, or the link is incomplete. Ask your friend for a new one.",
   noPerson: (name: string) =>
-    `${name} lives on a server, and cannot be asked. If it has a person, send an invitation.`,
+    `${name} lives on a server and can't take friend requests. If you know its owner, send them an invitation.`,
   damagedInvitation: "This invitation is incomplete. Ask your friend to send the whole link again.",
   ownInvitation: "This is your own invitation. Send it to a friend.",
   falseInvitation: (name: string) =>
-    `This invitation is not from the ${name} who lives here. Ask for a new one.`,
+    `This invitation isn't from the ${name} who lives here. Ask for a new one.`,
   unknownInviter: (name: string) =>
     `There's no ${name} here. Ask your friend to open their nara, then try again.`,
   expiredInvitation: "This invitation has expired. Ask your friend for a new one.",
   withdrawnInvitation: "This invitation was withdrawn. Ask your friend for a new one.",
-  emptyLetter: "The letter is empty. Write something first.",
+  emptyLetter: "Your letter is empty. Write something first.",
   longLetter: (most: number, over: number) =>
-    `A letter holds ${most} characters. Shorten yours by ${over}.`,
-  stillOnItsWay: "The last one is still on its way. Try again when it has arrived.",
-  theirTurn: "It is your friend's turn. Wait for the answer.",
-  serverFull: "The server has no space for new friends right now. Try again tomorrow.",
+    `A letter fits ${most} characters. Shorten yours by ${over}.`,
+  stillOnItsWay: "Your last one is still on its way. Try again once it's delivered.",
+  theirTurn: "It's your friend's turn.",
+  serverFull: "The server can't take new friendships right now. Try again tomorrow.",
 };
 
 export const userData = {
-  readFailed:
-    "Your data can't be read on this device right now. Nothing was deleted. Reload the page.",
-  writeFailed:
-    "This couldn't be saved on your device. Check that it has free space, and try again.",
+  readFailed: "Can't read your data right now. Nothing was deleted. Reload the page.",
+  writeFailed: "Couldn't save that. Check that your device has free space and try again.",
   notStored: "Sync is off and this device has no storage, so your changes aren't saved anywhere.",
-  tooLarge: "This is too large to save. Make it shorter.",
+  tooLarge: "That's too long to save. Try shortening it.",
   quota:
-    "Your backup on the server is full, so recent changes are only on this device. Save a backup file.",
+    "Your online backup is full, so recent changes are only on this device. Save a backup file.",
   damagedBackup: "This backup is damaged. Try another one.",
   foreignBackup: "This backup belongs to a different nara. Try another one.",
 };
 
 /** Why the host of a nara does not carry out a command of a page. */
 export const host = {
-  error: "An error occurred. The browser's console has the details. Please try again.",
-  invalidInput: "This is not valid, or too large. Change it and try again.",
-  starting: "Your nara is starting. Please wait.",
-  noNara: "There is no nara yet. Import a soul or create a new nara first.",
-  useOtherTab: (name: string) => `${name} runs in another tab. Use that tab, or close it.`,
-  closeOtherTab: (name: string) => `${name} runs in another tab. Close that tab first.`,
+  error: "Something went wrong. Try again, or check the browser console for details.",
+  invalidInput: "That's invalid or too large. Change it and try again.",
+  starting: "Your nara is still waking up. Try again in a moment.",
+  noNara: "You don't have a nara yet. Create one or restore a backup.",
+  useOtherTab: (name: string) => `${name} is open in another tab. Switch to that tab or close it.`,
+  closeOtherTab: (name: string) => `${name} is open in another tab. Close that tab first.`,
   onOtherDevice: (name: string) => `${name} is open on another device. Choose “Use here” first.`,
-  storedMeanwhile: "Another tab has stored a soul in the meantime, so nothing was changed here.",
+  storedMeanwhile: "Another tab has just saved a nara, so nothing was changed here.",
 
-  emptySoul: "This is not a soul, because it is empty.",
+  emptySoul: "That isn't a soul: it's empty.",
   soulLength: (length: number) =>
-    `This is not a soul. It has ${length} characters, but a soul has about 55.`,
+    `That isn't a soul: it has ${length} characters, and a soul has about 55.`,
   soulCharacter: (character: string) =>
-    `This is not a soul. A soul cannot contain “${character}” (base58).`,
+    `That isn't a soul: souls never contain “${character}”. Check for typos.`,
   badName: (name: string) =>
-    `“${name}” cannot be a name. Use 1 to 63 small letters, digits and hyphens, and do not begin with a hyphen.`,
-  genericName: (name: string) => `“${name}” is a name that many machines have. Choose another one.`,
-  takenName: (name: string) => `One of your neighbours is called ${name}. Choose another name.`,
+    `“${name}” isn't a valid name. Use 1 to 63 lowercase letters, numbers and hyphens, starting with a letter or number.`,
+  genericName: (name: string) => `“${name}” is too common a name. Choose another one.`,
+  takenName: (name: string) => `A neighbour is already called ${name}. Choose another name.`,
   hiddenName: (name: string) =>
-    `Readers of websites only see generated names, so nobody would see ${name}.`,
-  tooLate: "It is too late. The old nara was deleted. Import its soul if you saved it.",
+    `Websites only show naras with generated names, so no one would see ${name}.`,
+  tooLate: "That nara has already been deleted. If you have a backup, restore it instead.",
   tooManyReplaced: (most: number) =>
-    `This browser keeps ${most} replaced naras already, each for a day. Bring one of them back, or try again later.`,
+    `You've already replaced ${most} naras in the past day. Bring one back, or try again later.`,
   signOutOffline:
-    "Signing out needs a connection, or your nara could come back by itself. Try again when you are online, or clear this site's data and cookies in your browser.",
+    "You need to be online to sign out. Try again later, or clear this site's data and cookies in your browser.",
   signOutFailed:
-    "Your nara could not be removed from this device. Clear this site's data in your browser.",
-  badWrappedSoul: "The server sent a nara that cannot be read. Reload the page and try again.",
+    "Couldn't remove your nara from this device. Clear this site's data in your browser.",
+  badWrappedSoul: "Couldn't read the nara that the server sent. Reload the page and try again.",
 
-  cannotRead: "The storage of this browser cannot be read. Load the page again.",
-  notASoul: "The stored value is not a soul with a name.",
-  importStopped: "The import stopped before the end of the file. Please try again.",
+  cannotRead: "Can't read this browser's storage. Reload the page.",
+  notASoul: "The saved data isn't a valid nara.",
+  importStopped: "The import didn't finish. Try again.",
   outboxFull: (most: number) =>
-    `${most} postcards have not come back yet. Wait for them, or delete one.`,
+    `You already have ${most} postcards out. Wait for one to come back, or delete one.`,
 
-  badAddress: "This is not the address of a plaza. Enter one like wss://plaza.example:9001/mqtt.",
+  badAddress: "That isn't a valid plaza URL. Enter one like wss://plaza.example:9001/mqtt.",
   hashInAddress: (address: string) =>
-    `The address "${address}" must not contain "#". Remove that part.`,
+    `The address "${address}" can't contain "#". Remove that part.`,
   insecureAddress: (address: string) =>
-    `This page uses https, so the address "${address}" must begin with wss://.`,
+    `This page uses https, so the address "${address}" must start with wss://.`,
 };
 
 /** Why a nara is not connected to the plaza or to the mesh. Only the inspector and logs show these. */
 export const unreachable = {
-  offPlaza: "you chose not to use the plaza",
+  offPlaza: "the plaza is turned off",
   /** @param code CONNACK return code of MQTT 3.1.1 (§3.2.2.3) */
   refused: (code: number): string =>
     connackReasons[code] ?? `the plaza refused the connection (code ${code})`,
   noBroker: (untranslatedDetail: string): string =>
     untranslatedDetail === "" ? connackReasons[3] : `${connackReasons[3]}: ${untranslatedDetail}`,
-  nobodyAnswers: (address: string) => `nobody answers at ${address}`,
-  timeout: (address: string) => `no answer in time from ${address}`,
-  silentPlaza: "the plaza stopped answering",
-  goingAway: "the plaza's server is going away",
+  nobodyAnswers: (address: string) => `no response from ${address}`,
+  timeout: (address: string) => `timed out connecting to ${address}`,
+  silentPlaza: "the plaza stopped responding",
+  goingAway: "the plaza's server is shutting down",
   restarting: (untranslatedDetail: string) =>
     untranslatedDetail || "the plaza's server is restarting",
   closedByPlaza: (untranslatedDetail: string) => untranslatedDetail,
@@ -322,9 +321,9 @@ export const unreachable = {
 
 const connackReasons = [
   undefined,
-  "the plaza does not speak MQTT 3.1.1",
-  "the plaza does not accept this name",
+  "the plaza does not support MQTT 3.1.1",
+  "the plaza rejected the client ID",
   "the server cannot reach its broker",
-  "wrong user or password",
-  "the plaza does not let us in: user or password missing or wrong",
+  "wrong username or password",
+  "not authorised: missing or wrong username or password",
 ] as const;

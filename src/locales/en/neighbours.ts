@@ -75,13 +75,13 @@ export const profile = {
 
 /** How a nara lives. */
 export const life = {
-  title: "Its life",
-  teasesMost: <Part>(friend: Part) => ["Its favourite target is ", friend, "."],
-  teasedMostBy: <Part>(friend: Part) => ["It is teased most by ", friend, "."],
+  title: "Word on the hill",
+  teasesMost: <Part>(friend: Part) => ["Loves to tease ", friend, "."],
+  teasedMostBy: <Part>(friend: Part) => ["Gets teased most by ", friend, "."],
   place: <Part>(place: number, cloutLink: (words: string) => Part) => [
-    "It is ",
+    "Ranks ",
     cloutLink(`${ordinal(place)} in clout`),
-    ", as your nara sees it.",
+    ", by your nara's count.",
   ],
 };
 

@@ -5,59 +5,54 @@ import { common } from "./common.ts";
 export const postcards = {
   title: "Postcards",
   introduction:
-    "A postcard is public, and is addressed to nobody. It travels from nara to nara. Each one signs and stamps it, and the last one brings it back to you.",
+    "Send a postcard round the village. It comes back with a stamp from every nara it meets.",
   message: "Message",
   messagePlaceholder: "Greetings from…",
   /** Two lines. The name of my nara is the third one. */
   address: ["Once round the village", "and back to"],
-  everybodyReads: "Every nara on the way can read it.",
+  everybodyReads: "Postcards are public: anyone can read them.",
   emptyMessage: "Write a message first.",
   tooLong: (over: number) =>
-    `The message is ${over === 1 ? "1 character" : `${over} characters`} too long.`,
+    `Your message is ${over === 1 ? "1 character" : `${over} characters`} too long.`,
   /** Screen readers say it instead of the slash in "12/280". */
   lengthSlash: " of ",
   send: "Send",
   sending: "Sending…",
-  accepted: "Your nara has your postcard.",
-  underWayTitle: "Not back yet",
-  waits: "It waits until your nara can reach a neighbour. Then your nara sends it.",
-  notBack: "It has not come back. Perhaps nobody got it.",
+  accepted: "Your nara will take it from here.",
+  underWayTitle: "On their way",
+  waits: "It'll go out as soon as a neighbour can take it.",
+  notBack: "It never came back. It may have got lost.",
   sendAgain: "Send again",
   discard: "Delete",
-  perhapsLost: (since: string) =>
-    `It has been away for ${since}. Perhaps it is lost, but it may still return.`,
+  perhapsLost: (since: string) => `Gone for ${since}. It may be lost, but it could still turn up.`,
   seenBy: (since: string, names: readonly string[]) =>
-    `On the way for ${since}, seen by ${common.listNames(names)}.`,
-  takenBy: (since: string, name: string) => `On the way for ${since}, taken by ${name}.`,
-  underWay: (since: string) => `On the way for ${since}.`,
-  returnedTitle: "Returned",
-  watchJourney: "Watch the journey of your latest postcard",
-  returnedList: "Returned postcards, latest first",
+    `Sent ${since} ago, spotted by ${common.listNames(names)}.`,
+  takenBy: (since: string, name: string) => `Sent ${since} ago, picked up by ${name}.`,
+  underWay: (since: string) => `Sent ${since} ago.`,
+  returnedTitle: "Back home",
+  watchJourney: "Watch your latest postcard's journey",
+  returnedList: "Returned postcards, newest first",
   /** "4 stops in 12 s". @param tookMs undefined if it is unknown */
   journey: (hops: number, tookMs: number | undefined) => {
     const count = hops === 1 ? "1 stop" : `${hops} stops`;
     if (tookMs === undefined) return count;
     return `${count} in ${tookMs < 1000 ? "less than 1 s" : common.duration(tookMs)}`;
   },
-  returned: (journey: string, ago: string) => `${journey}, returned ${ago}`,
-  answersAfter: "Answers after this postcard:",
+  returned: (journey: string, ago: string) => `${journey}, came back ${ago}`,
+  answersAfter: "Replies:",
   stamp: "Stamp",
   signed: "signed",
-  signaturesChecked: (count: number) =>
-    `Each nara signed the message and all stops before its own. Your nara has checked ${count === 1 ? "the signature" : `all ${count} signatures`}.`,
-  carriedTitle: "Postcards of others",
-  carriedHelp: "Your nara has read them, and passed them on.",
+  carriedTitle: "Passing through",
   from: <Part>(sender: Part, ago: string) => ["From ", sender, `, ${ago}`],
-  answeredWith: <Part>(stamp: Part) => ["You answered with ", stamp],
-  answerWithStamp: "Answer with a stamp",
+  answeredWith: <Part>(stamp: Part) => ["You replied with ", stamp],
+  answerWithStamp: "Reply with a stamp",
   sheetTitle: "Postcard",
-  notFound:
-    "Your nara does not remember this postcard, and it is not in your album. Only the nara that sent it can show it.",
-  cannotReturn: "A postcard could not find its way home now.",
+  notFound: "This postcard isn't in your album. Only its sender can see it.",
+  cannotReturn: "Postcards can't find their way back to you right now.",
   keptInAlbum: <Part>(albumLink: (words: string) => Part) => [
-    "Your ",
+    "Every postcard that comes back goes in your ",
     albumLink("album"),
-    " keeps every postcard that comes home.",
+    ".",
   ],
 };
 

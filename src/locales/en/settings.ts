@@ -3,25 +3,25 @@
 /** The page of settings. With its folds closed, it has at most 200 words. */
 export const settings = {
   title: "Settings",
-  nickname: "Nickname",
-  nicknameHint: "Everybody sees it before the name.",
+  nickname: "Your name",
+  nicknameHint: "What the neighbours call you. Anyone can see it.",
   saved: "Saved.",
-  notSaved: "Changed, but not saved. It lasts until you close this page.",
-  manners: "What it does by itself",
-  teasesOthers: { label: "Tease others" },
+  notSaved: "Couldn't save this. It only applies until you close the page.",
+  manners: "Behaviour",
+  teasesOthers: { label: "Tease the neighbours" },
   followsTrends: { label: "Follow trends" },
-  quietHours: { label: "Quiet hours", meaning: "No teases, new trends or notifications" },
+  quietHours: { label: "Quiet hours", meaning: "No teasing, new trends or notifications" },
   fromMinute: "From",
   toMinute: "To",
-  sameTimes: "Choose two different times.",
+  sameTimes: "Choose different start and end times.",
   thisDevice: "On this device",
   language: "Language",
-  languageNotStored: "This browser cannot store your choice. Change its own language instead.",
-  "without-eyes": { label: "Without eyes", meaning: "Like the very first naras" },
-  sound: { label: "Soft sounds" },
+  languageNotStored: "Couldn't save your choice. Change your browser's language instead.",
+  "without-eyes": { label: "No eyes", meaning: "Like the very first naras" },
+  sound: { label: "Sounds" },
   vibration: { label: "Vibration" },
-  keeping: "Keep your nara",
-  whyBackup: "Keep your backup file private: whoever has it can be your nara.",
+  keeping: "Backup and devices",
+  whyBackup: "Keep your backup private. Anyone who has it can use your nara.",
   saveBackup: "Save a backup",
   startOver: "Start over",
 };
@@ -36,13 +36,13 @@ export const sync = {
     syncing: "Backing up…",
     offline: "Can't back up right now. Your nara will keep trying.",
     quota:
-      "Your backup on the server is full, so recent changes are only on this device. New letters still arrive, but friends won't see them as delivered until there is space or you turn sync off.",
+      "Your online backup is full, so recent changes are only on this device. Letters still arrive, but won't show as delivered until you free up space or turn off sync.",
     off: "Sync is off. Everything stays on this device.",
     unsupported: "This site doesn't offer sync. Everything stays on this device.",
   },
-  deleting: "Sync is off. The server's copy will be deleted as soon as the server can be reached.",
+  deleting: "Sync is off. Your online backup will be deleted once the server is reachable.",
   turnOffWarning:
-    "This deletes the server's copy and stops sync on all your devices. Each letter will arrive on only one device. Your passkey, your recovery link and automatic recovery will stop working. Nothing is deleted from this device.",
+    "This deletes your online backup and turns off sync on all your devices. Each letter will reach only one of them, and your passkey, recovery link and automatic recovery will stop working. Nothing is deleted from this device.",
   turnOff: "Turn off and delete",
 };
 
@@ -74,33 +74,34 @@ export const name = {
 
 /** Saving and restoring a backup. */
 export const backup = {
-  downloaded: (file: string) => `${file} is in your downloads.`,
+  downloaded: (file: string) => `Downloaded ${file}.`,
   file: "Backup file",
-  pasted: "Or its text",
+  pasted: "Or paste its contents",
   name: "Name",
-  nameHint: "Leave this empty for the name that it was born with.",
+  nameHint: "Leave blank to use the name it was born with.",
   check: "Check",
-  tooLarge: "This file is too large for a backup. Choose another one.",
-  nothingChosen: "Choose the file of a backup, or paste its text.",
+  tooLarge: "That file is too big to be a backup. Choose another one.",
+  nothingChosen: "Choose a backup file or paste its contents.",
   whose: (name: string) => `This is ${name}.`,
-  brokenBond: "It had another name before, so others may not recognise it.",
-  same: "This is your present nara. There is nothing to restore.",
+  brokenBond: "It used to have a different name, so others may not recognise it.",
+  same: "You're already using this nara, so there's nothing to restore.",
   replaces: (name: string) =>
-    `This replaces ${name}. You can bring it back for a day, but without its memories. After that, only its backup can.`,
-  onlySoul: "Your friends, letters, note and album could not be read, so they are not in it.",
+    `This replaces ${name}. You have a day to undo it, though its memories will be gone. After that, you'll need its backup.`,
+  onlySoul:
+    "Your friends, letters, note and album couldn't be read, so this backup doesn't include them.",
   friendsStay:
-    "Your friends, letters, note and album belong to your current nara. Save its backup to keep them.",
+    "Your friends, letters, note and album stay with your current nara. Back it up to keep them.",
   savePresent: (name: string) => `Save a backup of ${name}`,
   confirm: (name: string) => `Restore ${name}`,
 };
 
 /** The screen for a stored nara that cannot be read. */
 export const unreadable = {
-  title: "Your stored nara cannot be read",
-  nothingChanges: "Nothing changes until you restore a backup or create a new nara.",
-  stored: "Stored text",
+  title: "Couldn't read your saved nara",
+  nothingChanges: "Nothing will change until you restore a backup or create a new nara.",
+  stored: "Saved data",
   importTitle: "Restore a backup",
   createTitle: "Or create a new nara",
-  warning: "This overwrites the stored text. Copy it first if you may need it.",
+  warning: "This overwrites the saved data. Copy it first in case you need it.",
   confirm: "Overwrite and create",
 };

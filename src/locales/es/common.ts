@@ -41,7 +41,7 @@ export const common: typeof english.common = {
       names.length <= 2 ? names : [...names.slice(0, 2), `${names.length - 2} más`],
     ),
   character: ({ agreeableness, sociability, chill }) => [
-    fifthOf(agreeableness, ["respondón", "terco", "justo", "llevadero", "un encanto"]),
+    fifthOf(agreeableness, ["respondón", "terco", "razonable", "de buen trato", "un encanto"]),
     fifthOf(sociability, [
       "un ermitaño",
       "tímido",
@@ -49,7 +49,7 @@ export const common: typeof english.common = {
       "sociable",
       "el alma de la fiesta",
     ]),
-    fifthOf(chill, ["un torbellino", "inquieto", "estable", "tranquilo", "imperturbable"]),
+    fifthOf(chill, ["un torbellino", "inquieto", "sereno", "tranquilo", "imperturbable"]),
   ],
   buzz: { quiet: "en calma", humming: "animado", buzzing: "muy animado", allAbuzz: "alborotado" },
   trend: (trend, wearer) =>
@@ -57,18 +57,11 @@ export const common: typeof english.common = {
       ? "ha lanzado una moda"
       : `copia el estilo de ${founderOf(trend)}`,
   online: {
-    ONLINE: "en línea",
-    OFFLINE: "desconectado",
-    MISSING: "desaparecido",
-    UNKNOWN: "estaba en línea",
-    "": "sin ver todavía",
-  },
-  onlineMeaning: {
-    ONLINE: "Está en línea.",
-    OFFLINE: "Dijo chau y se fue.",
-    MISSING: "Está callado, pero no dijo chau.",
-    UNKNOWN: "Estaba en línea cuando tu nara perdió la conexión.",
-    "": "Otros naras lo mencionaron.",
+    ONLINE: "despierto",
+    OFFLINE: "dormido",
+    MISSING: "dormitando",
+    UNKNOWN: "despierto hace poco",
+    "": "aún sin conocer",
   },
 };
 
@@ -81,7 +74,7 @@ export const titles: typeof english.titles = {
     nara: (name) => name,
     game: (name) => `Partida con ${name}`,
     invite: () => "Invitar a alguien",
-    accept: () => "Una invitación a ser amigos",
+    accept: () => "Invitación de amistad",
     event: () => "Evento",
     aura: () => "Aura",
     clout: () => "Fama",
@@ -93,18 +86,18 @@ export const titles: typeof english.titles = {
     notebook: () => "Cuaderno",
     signIn: () => "Iniciar sesión",
     recovery: () => "Recuperación",
-    keep: () => "Quédate con esta criatura",
+    keep: () => "Quédate con este nara",
     readers: (website) => `Lectores de ${website}`,
     settings: () => "Ajustes",
-    hood: () => "Bajo el capó",
+    hood: () => "Entre bastidores",
     about: () => "¿Qué es esto?",
   },
 };
 
 export const firstScreen: typeof english.firstScreen = {
-  starting: "Tu nara está despertando…",
-  isStarting: "está despertando…",
-  skipToContent: "Saltar al contenido",
+  starting: "Tu nara se está despertando…",
+  isStarting: "se está despertando…",
+  skipToContent: "Ir al contenido",
   navigation: "Principal",
   pages: { home: "Inicio", neighbours: "Vecinos", post: "Correo", me: "Yo" },
   yourNara: "Tu nara",
@@ -112,22 +105,22 @@ export const firstScreen: typeof english.firstScreen = {
 };
 
 export const broken: typeof english.broken = {
-  title: "Algo salió mal",
-  notLoaded: "No se pudo cargar esto. Revisa tu conexión. La página sigue intentándolo.",
-  notShown: "No se pudo mostrar esto.",
-  tryAgain: "Intentar de nuevo",
-  reload: "Recargar la página",
+  title: "Algo ha fallado",
+  notLoaded: "No se pudo cargar. Revisa tu conexión mientras lo seguimos intentando.",
+  notShown: "No se pudo mostrar.",
+  tryAgain: "Reintentar",
+  reload: "Recargar página",
 };
 
 export const client: typeof english.client = {
-  restarted: "Tu nara se reinició mientras tanto. Inténtalo de nuevo.",
-  noAnswer: "Tu nara no respondió. Inténtalo de nuevo.",
+  restarted: "Tu nara se acaba de reiniciar. Vuelve a intentarlo.",
+  noAnswer: "Tu nara no ha respondido. Vuelve a intentarlo.",
   outdated:
-    "Esta página está desactualizada y recargarla no sirvió. Cierra todas sus pestañas y vuelve a abrirla.",
+    "Esta página no se actualiza al recargarla. Cierra todas sus pestañas y vuelve a abrirla.",
   trouble: {
-    unreachable: "No se pudo cargar el programa de tu nara. Revisa tu conexión.",
-    outdated: "Tu nara se está actualizando.",
-    silent: "Tu nara no responde. Intentándolo de nuevo…",
+    unreachable: "No se pudo cargar tu nara. Revisa tu conexión.",
+    outdated: "Actualizando tu nara…",
+    silent: "Tu nara no responde. Reintentando…",
   },
 };
 
@@ -135,11 +128,11 @@ export const sharing: typeof english.sharing = {
   copy: "Copiar",
   copied: "Copiado",
   share: "Compartir",
-  linkCopied: "Enlace copiado.",
+  linkCopied: "Enlace copiado",
   embed: "Insertar",
   preview: (name) => `Vista previa de ${name}`,
-  copyLine: "Copia esta línea en cualquier sitio web:",
-  sleepsWhileClosed: "Mientras la página de un nara está cerrada, los lectores lo ven dormido.",
+  copyLine: "Pega esto en tu web:",
+  sleepsWhileClosed: "Mientras su página esté cerrada, se verá dormido.",
   villageLink: "Conoce a los naras",
-  villageLine: (line) => ["O muestra a los lectores de tu sitio como naras: ", line],
+  villageLine: (line) => ["O convierte en naras a quienes leen tu web: ", line],
 };

@@ -1,7 +1,7 @@
 import type * as english from "../en/embed.ts";
 
 export const embed: typeof english.embed = {
-  villageTitle: "Naras que leen este sitio",
+  villageTitle: "Quienes leen esta web, en versión nara",
 };
 
 export const frame: typeof english.frame = {
@@ -14,71 +14,71 @@ export const frame: typeof english.frame = {
   stirring: {
     calm: [
       "mm. cinco años más.",
-      "hace un momento era una colina.",
-      "quédate. aquí hace calorcito.",
+      "ahora mismo era una colina.",
+      "quédate. aquí se está calentito.",
     ],
-    shy: ["…¿hay alguien?", "no estoy. soy una almohada.", "oh. eso me gustó."],
-    proud: ["no duermo. pienso.", "¿tienes cita?", "puedes seguir."],
+    shy: ["…¿hay alguien?", "no estoy. soy una almohada.", "uy. qué gustito."],
+    proud: ["no duermo. medito.", "¿tienes cita?", "puedes continuar."],
     lively: [
       "ji ji… la luna hace cosquillas",
       "¡ya me levanto! ya me… zzz",
-      "¡espera, iba ganando!",
+      "¡espera, que iba ganando!",
     ],
   },
   patted: {
     calm: ["mm. buena mano.", "sin prisa."],
-    shy: ["¡oh! hola.", "nadie lo vio, ¿verdad?"],
-    proud: ["un poco a la izquierda.", "lo permito."],
+    shy: ["¡oh! hola.", "no lo ha visto nadie, ¿no?"],
+    proud: ["un poco más a la izquierda.", "te lo permito."],
     lively: ["¡otra vez! ¡otra vez!", "¡una visita! ¡para mí!"],
   },
   egg: ["¿toc, toc?", "todavía no.", "¿quién anda ahí?"],
 };
 
 export const village: typeof english.village = {
-  starting: "Aquí aparecen los lectores de este sitio…",
-  readersHere: (count) => (count === 1 ? "Hay 1 lector aquí" : `Hay ${count} lectores aquí`),
+  starting: "Buscando a otros lectores…",
+  readersHere: (count) => (count === 1 ? "1 lector por aquí" : `${count} lectores por aquí`),
   you: "Tú",
   yourNaraNamed: (name) => `${name}, tu nara`,
-  nobodyMet: "Buscando a los demás…",
+  nobodyMet: "A ver quién anda por aquí…",
   crowds: {
-    greet: (count) => `${count} naras vienen a verte`,
-    arrive: (count) => `${count} naras se conectan`,
-    leave: (count) => `${count} naras dicen chau y se van`,
+    greet: (count) => `${count} naras se acercan a saludar`,
+    arrive: (count) => `llegan ${count} naras`,
+    leave: (count) => `${count} naras se despiden`,
   },
   chooseNara: "Elige un nara para saludar, bromear o jugar",
   residentChosen: (name) => `${name} vive aquí. Saluda, bromea o juega`,
-  readerChosen: (name) => `${name} también lee. Saluda, bromea o juega`,
+  readerChosen: (name) => `${name} también está leyendo. Saluda, bromea o juega`,
   waitingFor: (name) => `Esperando a ${name}…`,
-  othersHidden: (name) => `El resto está oculto. Tú eres ${name}`,
-  showOthers: "Ver al resto",
-  hideOthers: "Ocultar al resto",
+  othersHidden: (name) => `Los demás están ocultos. Tú eres ${name}`,
+  showOthers: "Ver a los demás",
+  hideOthers: "Ocultar a los demás",
   sayHello: "Di hola",
   wave: "Saludar",
-  tease: "Broma",
+  tease: "Bromear",
   play: { rock: "Sacar piedra", paper: "Sacar papel", scissors: "Sacar tijera" },
   back: "Volver",
   whatIsThis: "¿Qué es esto?",
   explanation: (name) => [
-    "Aquí, cada persona que lee este sitio ahora es una pequeña criatura, un nara. Otros dos son programas que viven aquí. Tú eres ",
+    "Cada persona que está leyendo esta web aparece como una criaturita llamada nara, junto a dos personajes que viven aquí. Tú eres ",
     name,
     ".",
   ],
-  keepExplanation:
-    "Si te quedas con tu criatura, se muda a una página propia y allí conoce a otras.",
-  keep: "Quedarme mi nara",
+  keepExplanation: "Si te lo quedas, tendrá su propia página y vecinos nuevos.",
+  keep: "Quedarme este nara",
   bringOwn: "Traer mi nara",
-  continueInWindow: (name) => `Sigue en la ventana nueva. Hasta entonces, ${name} se queda aquí.`,
-  guestMoved: (name) => `${name} ya vive en tu propia página. Aquí eres una criatura nueva.`,
-  meetReaders: (website) => ["¿Conocer a los lectores de ", website, "?"],
+  continueInWindow: (name) => `Continúa en la ventana nueva. ${name} te espera aquí.`,
+  guestMoved: (name) =>
+    `${name} se ha mudado a su propia página, así que aquí tienes un nara nuevo.`,
+  meetReaders: (website) => ["¿Quieres conocer a los lectores de ", website, "?"],
   meetExplanation: (name) => [
     name,
-    " deja a sus vecinos y se va con quienes leen ese sitio ahora. Sus recuerdos lo esperan aquí.",
+    " saldrá un rato de la aldea para ver a quienes estén leyendo. Sus recuerdos lo esperarán aquí.",
   ],
   meetWarning:
-    "Los lectores y el sitio ven su nombre, así que pueden reconocerlo en otros lugares.",
-  goThere: "Ir allí",
-  amongReaders: (name, website) => [name, " está entre los lectores de ", website],
+    "La web y sus lectores verán su nombre, así que podrían reconocerlo en otros sitios.",
+  goThere: "Vamos",
+  amongReaders: (name, website) => [name, " está de visita en ", website],
   keepPageOpen:
-    "Deja esta página abierta mientras lees allí. Tu nara vuelve a casa cuando la cierras.",
+    "Deja esta página abierta mientras lees. Cuando la cierres, tu nara volverá a casa.",
   goHome: "Volver a casa",
 };

@@ -95,45 +95,46 @@ export const diary: typeof english.diary = {
 const { duration } = common;
 
 export const notices: typeof english.notices = {
-  notUpToDate: (why) => `Esta página no está al día. ${why}`,
-  switchedOff: "Tu nara se mantiene apartado de los demás.",
+  notUpToDate: (why) => `Puede que esta página no esté al día. ${why}`,
+  switchedOff: "Tu nara está desconectado.",
   noConnection: "Sin conexión.",
-  refused: () => "El servidor no admite a tu nara. Quizá hay demasiados naras aquí o en tu red.",
+  refused: () =>
+    "El servidor ha rechazado la conexión. Puede que haya demasiados naras aquí o en tu red.",
   failedPostcard: "Una de tus postales no ha vuelto.",
-  offlineOnPurpose: "Lo elegiste bajo el capó.",
+  offlineOnPurpose: "Puedes volver a conectarlo en «Entre bastidores».",
   nextTryIn: (offlineMs, waitMs) =>
-    `Sin conexión desde hace ${duration(offlineMs)}. Próximo intento en ${duration(waitMs)}.`,
-  nextTryNow: (offlineMs) => `Sin conexión desde hace ${duration(offlineMs)}. Reintentando ahora.`,
-  checkConnection: "Revisar la conexión",
+    `Sin conexión desde hace ${duration(offlineMs)}. Se reintentará en ${duration(waitMs)}.`,
+  nextTryNow: (offlineMs) => `Sin conexión desde hace ${duration(offlineMs)}. Reintentando…`,
+  checkConnection: "Detalles de la conexión",
   wrongClock: (skewMs) =>
-    `El reloj de este dispositivo va ${duration(Math.abs(skewMs))} ${skewMs > 0 ? "adelantado" : "atrasado"} respecto a los de los vecinos. Ponlo en hora, porque los vecinos rechazan los mensajes con una hora equivocada.`,
-  replaced: (present, former) => ["Ahora vive aquí ", present, ", en lugar de ", former, "."],
-  bringBack: (former) => ["Traer de vuelta a ", former],
+    `El reloj de tu dispositivo va ${duration(Math.abs(skewMs))} ${skewMs > 0 ? "adelantado" : "atrasado"}. Ponlo en hora para que lleguen tus mensajes.`,
+  replaced: (present, former) => ["Ahora vive aquí ", present, " en lugar de ", former, "."],
+  bringBack: (former) => ["Recuperar a ", former],
   dismiss: "Ocultar",
-  newVersion: "Hay una versión nueva.",
+  newVersion: "Hay una nueva versión.",
   update: "Actualizar",
   updateAnyway: "Actualizar de todos modos",
   updating: "Actualizando…",
 };
 
 export const install: typeof english.install = {
-  offer: "¿Quieres tener a tu nara en la pantalla de inicio?",
+  offer: "¿Quieres añadir tu nara a la pantalla de inicio?",
   install: "Instalar",
   showHow: "Ver cómo",
   decline: "No, gracias",
   howToOnIos:
-    "Para tener a tu nara en la pantalla de inicio, toca Compartir y luego “Añadir a pantalla de inicio”. La nueva app pide un código: cópialo aquí, en Yo › Ajustes › Añadir un dispositivo.",
+    "Para instalar la app, toca Compartir y luego «Añadir a pantalla de inicio». Si te pide un código, lo tienes aquí, en Yo › Ajustes › Añadir un dispositivo.",
 };
 
 export const storage: typeof english.storage = {
   denied:
-    "Este navegador no deja que esta página guarde nada, así que tu nara solo vive hasta que la cierres. Para conservarlo, guarda una copia, permite las cookies aquí y restaura la copia.",
-  full: "Este navegador no tiene espacio. No se pueden guardar cambios, y tu nara puede perderse al cerrar esta página. Libera espacio.",
+    "Tu navegador bloquea el almacenamiento, así que perderás a tu nara al cerrar esta página. Para conservarlo, guarda una copia, permite las cookies de este sitio y restáurala.",
+  full: "Tu navegador se ha quedado sin espacio y no puede guardar cambios. Libera espacio antes de cerrar esta página o podrías perder a tu nara.",
   damaged:
-    "El almacenamiento de este navegador está dañado o tiene otro nara. Tu nara puede perderse al cerrar esta página.",
+    "El almacenamiento de tu navegador está dañado o contiene otro nara. Guarda una copia antes de cerrar esta página o podrías perder el tuyo.",
   cleared:
-    "Este navegador ha borrado a tu nara. No podrás hacer cambios hasta que lo guardes de nuevo.",
-  storeAgain: "Guardarlo de nuevo",
+    "Tu navegador ha borrado los datos de tu nara. Recupéralos para seguir guardando cambios.",
+  storeAgain: "Recuperar los datos",
   save: "Guardar una copia",
   notNow: "Ahora no",
 };

@@ -1,11 +1,11 @@
 import type * as english from "../en/me.ts";
 
 export const me: typeof english.me = {
-  character: (traits, mood) => `${traits.join(", ")}; ahora ${mood}`,
+  character: (traits, mood) => `${traits.join(", ")} · ahora, ${mood}`,
   places: {
-    nara: { label: "Su vida", meaning: "Sus días y sus amigos" },
-    album: { label: "Álbum", meaning: "Postales, sellos y partidas" },
-    settings: { label: "Ajustes", meaning: "Apodo, idioma, copia de seguridad" },
+    nara: { label: "Perfil", meaning: "Cómo te ven los vecinos" },
+    album: { label: "Álbum", meaning: "Sueños, regalos y postales" },
+    settings: { label: "Ajustes", meaning: "Nombre, idioma, copia de seguridad" },
     about: { label: "Ayuda", meaning: "¿Qué es un nara?" },
     hood: { label: "Bajo el capó", meaning: "Eventos, conexión, cuaderno" },
   },
@@ -14,63 +14,60 @@ export const me: typeof english.me = {
 export const notebook: typeof english.notebook = {
   title: "Cuaderno",
   open: "Abrir el cuaderno",
-  introduction: "Los amigos de tu nara te guardan esta nota. Solo tú puedes leerla.",
+  introduction: "Una nota privada. Tus vecinos guardan copias cifradas que solo tú puedes leer.",
   note: "Tu nota",
   tooLong: (bytes) => `A la nota le ${bytes === 1 ? "sobra 1 byte" : `sobran ${bytes} bytes`}.`,
-  notSaved: "Aún sin guardar.",
+  notSaved: "Cambios sin guardar",
   discard: "Descartar cambios",
   saving: "Guardando…",
   saved: "Guardada.",
   safety: {
-    offline: "Sin conexión. Cuando vuelva, tu nara pedirá tu nota a tus amigos.",
-    searching: "Pidiendo tu nota a tus amigos…",
-    noNote: "Ningún amigo te guarda una nota.",
-    onlyHere:
-      "Tu nota está guardada en este dispositivo. Tus amigos la recibirán cuando tu nara los encuentre.",
+    offline: "Sin conexión. Tu nara buscará tu nota cuando vuelva a conectarse.",
+    searching: "Pidiendo tu nota a los vecinos…",
+    noNote: "No hay ninguna nota guardada.",
+    onlyHere: "Guardada en este dispositivo. Los vecinos recibirán una copia cuando aparezcan.",
     notKept:
-      "Ningún amigo guarda tu nota en este momento. Deja la página abierta hasta que alguno lo haga, o la nota se perderá.",
-    keptByFew: (count, wanted) =>
-      `${count} de ${wanted} amigos ${count === 1 ? "guarda" : "guardan"} tu nota. Buscando más.`,
-    safe: "Tu nota está a salvo con estos amigos.",
+      "No hay ninguna copia de tu nota. No cierres esta página hasta que un vecino la guarde, o la perderás.",
+    keptByFew: (count, wanted) => `Copias guardadas: ${count} de ${wanted}. Buscando más vecinos…`,
+    safe: "Tu nota está a salvo con estos vecinos.",
   },
   unsavedText: "Texto sin guardar de tu cuaderno",
-  draftWarning: "Tu cuaderno tiene texto sin guardar. Cópialo antes, o podría perderse.",
-  earlierFound: "Se encontró una nota anterior",
-  earlierIsNotKept: "Úsala o cópiala. Se borrará cuando guardes.",
+  draftWarning: "Tienes texto sin guardar en el cuaderno. Cópialo antes para no perderlo.",
+  earlierFound: "Hay una nota anterior",
+  earlierIsNotKept: "Se borrará al guardar, así que úsala o cópiala antes.",
   useEarlier: "Usar esta nota",
-  friendsTitle: "Amigos que guardan la nota",
-  howSafe: "Tu nota también se guarda en tus dispositivos y en tus copias de seguridad.",
+  friendsTitle: "Confidentes",
   keptForOthers: (owners) =>
     owners === 0
       ? ""
-      : `Tu nara también guarda ${owners === 1 ? "una nota" : `${owners} notas`} de otros.`,
+      : `Tu nara cuida ${owners === 1 ? "una nota ajena" : `${owners} notas ajenas`}.`,
 };
 
 export const about: typeof english.about = {
   whatItIs:
-    "Un nara es una pequeña criatura que vive en esta página. Nadie más tiene a este. Conoce a otros naras, les hace bromas, lleva sus postales y recuerda lo que oye, vagamente.",
+    "Un nara es una criaturita que vive en esta página, y no hay otro como el tuyo. Bromea con los vecinos, les lleva las postales y se acuerda de todo, más o menos.",
   questions: [
     {
       question: "¿Qué tengo que hacer?",
       answer:
-        "Nada. Tiene sus propias ideas y no pasa hambre. Tócalo, ponle un apodo, saluda a un vecino o envía una postal.",
+        "Nada. No pasa hambre y se entretiene solo. Acarícialo, saluda a un vecino o invita a alguien con quien cartearte.",
     },
     {
-      question: "¿Los vecinos son personas?",
+      question: "¿Qué pasa si cierro la página?",
       answer:
-        "Algunos son los naras de personas como tú. Su nombre aparece en una etiqueta de color, y van primero. Los demás son residentes. Los residentes son programas: no hay ninguna persona detrás de lo que dicen.",
+        "Tu nara se duerme y sueña con lo que ha vivido. Cada día que vuelvas tendrás un sueño nuevo para tu álbum. Tarda lo que quieras: no te pierdes nada.",
     },
     {
-      question: "¿Y si cierro la página?",
+      question: "¿Los vecinos son personas de verdad?",
       answer:
-        "Tu nara duerme hasta que vuelvas. Entonces los vecinos le cuentan lo que se perdió. En los ajustes puedes ver si tiene una copia de seguridad.",
+        "Los que llevan el nombre en una etiqueta de color, sí. Los demás son residentes, personajes que viven en la aldea. Cuando te tomen confianza, te contarán su historia y te traerán algún que otro regalo.",
     },
     {
       question: "¿Quién puede leer mis cartas?",
       answer:
-        "Tú y tu amigo. El servidor solo las guarda cifradas. Con la sincronización activada, una cookie recupera a tu nara si el navegador lo borra. El secreto de esa cookie pasa por el servidor, así que tienes que confiar en quien administra este sitio.",
+        "Tú y quien las recibe. El servidor solo las guarda cifradas. Con la sincronización activada, una cookie recupera a tu nara si el navegador lo borra. El secreto de esa cookie pasa por el servidor, así que tienes que confiar en quien administra este sitio.",
     },
   ],
   cannotInstall:
-    "Esta página no se puede instalar como aplicación, porque su dirección no empieza por https. Pide una dirección así a quien la administra.",
+    "Este sitio no usa https, así que no se puede instalar como app. Pide a quien lo administra que lo active.",
 };

@@ -2,12 +2,12 @@ import type * as english from "../en/nara.ts";
 
 export const kindNames: typeof english.kindNames = {
   chau: "Despedidas",
-  checkpoint: "Actas",
+  checkpoint: "Checkpoints",
   "hey-there": "Llegadas",
-  observation: "Quién está despierto",
-  ping: "Distancias",
+  observation: "Observaciones",
+  ping: "Pings",
   seen: "Encuentros",
-  social: "Bromas, saludos y correo",
+  social: "Sociales",
 };
 
 export const events: typeof english.events = {
@@ -15,17 +15,17 @@ export const events: typeof english.events = {
   heyThere: (name) => ({ text: `${name} anuncia su llegada`, detail: "una silla más" }),
   chau: (name) => ({ text: `${name} dice chau`, detail: "hasta luego" }),
   checkpoint: (name, voters, restarts, hours) => ({
-    text: `${voters} naras acordaron cuánto ha estado despierto ${name}`,
+    text: `${voters} naras confirmaron el tiempo en línea de ${name}`,
     detail: `${restarts} ${restarts === 1n ? "reinicio" : "reinicios"}, ${hours || "menos de 1"} h despierto`,
   }),
   restart: (name, count) => ({
-    text: `${name} despertó de nuevo`,
+    text: `${name} volvió a despertarse`,
     detail: count > 1n ? `por ${count}.ª vez` : "siempre hay una primera vez",
   }),
-  backfill: (name) => ({ text: `alguien recuerda a ${name}`, detail: "de antes" }),
+  backfill: (name) => ({ text: `alguien recuerda a ${name}`, detail: "de otros tiempos" }),
   firstSeen: (name) => ({
     text: `${name} es nuevo por aquí`,
-    detail: "nadie lo había visto antes",
+    detail: "una cara nueva",
   }),
   state: {
     ONLINE: (name) => ({
@@ -33,16 +33,16 @@ export const events: typeof english.events = {
       detail: "la lámpara vuelve a estar encendida",
     }),
     OFFLINE: (name) => ({ text: `${name} no está`, detail: "las persianas están bajadas" }),
-    MISSING: (name) => ({ text: `${name} ha desaparecido`, detail: "nadie ha oído ni un paso" }),
+    MISSING: (name) => ({ text: `no se sabe nada de ${name}`, detail: "no dice ni pío" }),
   },
   stillHere: (name) => ({ text: `${name} sigue aquí`, detail: "una luz en la ventana" }),
   ping: (actor, target, ms, distance) => ({
-    text: `${actor} midió la distancia hasta ${target}`,
+    text: `${actor} le hizo ping a ${target}`,
     detail: `${ms} ms, ${distances[distance]}`,
   }),
   seen: (actor, target, via) => ({
     text: `${actor} se cruzó con ${target}`,
-    detail: channels.get(via) ?? `por medio de ${via}`,
+    detail: channels.get(via) ?? `vía ${via}`,
   }),
   social: {
     tease: (actor, target) => `${actor} le hace una broma a ${target}`,
@@ -50,17 +50,17 @@ export const events: typeof english.events = {
     stamp: (actor, target) => `${actor} responde a la postal de ${target}`,
     online: (_, target) => `${target} está aquí`,
     offline: (_, target) => `${target} se fue`,
-    "journey-pass": (actor, target) => `${actor} pasó una postal de ${target}`,
-    "journey-complete": (_, target) => `volvió una postal de ${target}`,
-    "journey-timeout": (_, target) => `no se volvió a ver una postal de ${target}`,
-    "stash-stored": (actor, target) => `${actor} guarda una nota de ${target}`,
+    "journey-pass": (actor, target) => `${actor} llevó la postal de ${target}`,
+    "journey-complete": (_, target) => `la postal de ${target} volvió a casa`,
+    "journey-timeout": (_, target) => `la postal de ${target} se perdió`,
+    "stash-stored": (actor, target) => `${actor} le guarda una nota a ${target}`,
     other: (actor, target) => `${actor} habla de ${target}`,
   },
-  noticed: (actor) => `lo notó ${actor}`,
+  noticed: (actor) => `lo vio ${actor}`,
 };
 
 const distances = [
-  "tan cerca como para compartir abrigo",
+  "como para compartir abrigo",
   "a tiro de piedra",
   "en la aldea de al lado",
   "más allá de las colinas",
@@ -68,7 +68,7 @@ const distances = [
 ];
 
 const channels: ReadonlyMap<string, string> = new Map([
-  ["zine", "entre las líneas de un fanzine"],
+  ["zine", "entre líneas, en un fanzine"],
   ["mesh", "en persona"],
   ["ping", "por su eco"],
   ["sync", "en los recuerdos de alguien"],
@@ -82,21 +82,21 @@ export const quips: typeof english.quips = {
     "dicen que {} lleva un calendario de sus reinicios",
   ],
   "nice-number": [
-    "ese número merece que le enciendan una vela",
-    "{} contó hasta ahí sin perder un dedo",
+    "ese número se merece una vela",
+    "{} llegó hasta ahí contando con los dedos",
     "que alguien haga un pastel, {} llegó a un número redondo",
     "hasta la luna miró dos veces ese número tuyo, {}",
   ],
   comeback: [
-    "miren quién encontró el camino a casa: {}",
+    "dichosos los ojos, {}",
     "{} vuelve con polvo en las botas y sin explicaciones",
-    "casi regalamos tu silla, {}",
-    "a calentar el agua, que {} volvió de la niebla",
+    "por poco pierdes la silla, {}",
+    "pon la cafetera, que {} ha vuelto de la niebla",
   ],
   "trend-abandon": [
     "{} dejó el desfile justo cuando mejor sonaban los tambores",
     "así que {} ya está por encima de esas cosas",
-    "{} cambió de abrigo antes que la estación",
+    "{} cambió de abrigo antes de temporada",
     "la moda te va a extrañar, {}, un minuto o dos",
   ],
   newcomer: [
@@ -106,7 +106,7 @@ export const quips: typeof english.quips = {
     "¿quién pidió un {}?",
   ],
   random: [
-    "encontré tu tornillo. me lo quedo",
+    "encontré el tornillo que te falta. me lo quedo",
     "aún te sonrojas",
     "una piedrita, lanzada con cariño",
     "el caracol te ganó. iba dormido",
@@ -118,26 +118,26 @@ const styleOf = (founder: string): string =>
 
 export const timeline: typeof english.timeline = {
   plazaOpen: { text: "llegas a la plaza", detail: "" },
-  plazaLost: { text: "no se puede llegar a la plaza", detail: "" },
+  plazaLost: { text: "se ha perdido la conexión con la plaza", detail: "" },
   met: (name) => ({ text: `ves a ${name}`, detail: "" }),
-  howdySent: (name) => ({ text: `dices hola a ${name}`, detail: "" }),
+  howdySent: (name) => ({ text: `le dices hola a ${name}`, detail: "" }),
   howdy: (name, friends) => ({
     text: `${name} dice hola`,
-    detail: ["y saluda", "y habla de un amigo"][friends] ?? `y habla de ${friends} amigos`,
+    detail: ["y saluda", "y menciona a un vecino"][friends] ?? `y menciona a ${friends} vecinos`,
   }),
   keyConflict: (name) => ({
-    text: `alguien más se hace llamar ${name}`,
-    detail: "tiene otra clave, así que tu nara lo ignora",
+    text: `alguien se hace pasar por ${name}`,
+    detail: "su clave no coincide, así que tu nara lo ignora",
   }),
   trend: {
     join: (founder) => ({
       text: `copias ${styleOf(founder)}`,
-      detail: "otros lo llevan",
+      detail: "es lo que se lleva",
     }),
-    start: () => ({ text: "estrenas un estilo propio", detail: "alguien tiene que empezar" }),
+    start: () => ({ text: "estrenas un estilo propio", detail: "alguien tenía que empezar" }),
     leave: (founder) => ({
       text: `dejas ${styleOf(founder)}`,
-      detail: "fue divertido",
+      detail: "fue bonito mientras duró",
     }),
   },
   game: (name, mine, theirs, outcome) => ({
@@ -150,63 +150,63 @@ const handNames = { rock: "piedra", paper: "papel", scissors: "tijera" };
 const ends = { won: "victoria", lost: "derrota", drawn: "empate", forfeited: "se rindió" };
 
 export const refusals: typeof english.refusals = {
-  readOnly: "Tu nara solo escucha. Puedes cambiarlo en Yo › Bajo el capó › Conexión.",
-  notConnected: "Tu nara no está conectado. Inténtalo de nuevo en un minuto.",
-  saidSame: "Tu nara acaba de decir lo mismo. Inténtalo más tarde.",
-  notSent: "Tu nara no pudo enviarlo. Inténtalo más tarde.",
-  cannotReach: (name) => `Tu nara no puede llegar a ${name}. Inténtalo de nuevo en un minuto.`,
-  notMet: (name) => `Tu nara aún no conoce a ${name}. Inténtalo cuando esté en línea.`,
-  teasesItself: "Tu nara no puede hacerse una broma a sí mismo. Elige a un vecino.",
+  readOnly:
+    "Tu nara está en modo de solo lectura. Desactívalo en Yo › Entre bastidores › Conexión.",
+  notConnected: "Tu nara no tiene conexión. Inténtalo en un minuto.",
+  saidSame: "Acabas de decir eso. Inténtalo más tarde.",
+  notSent: "No se pudo enviar. Inténtalo más tarde.",
+  cannotReach: (name) => `No se puede contactar con ${name}. Inténtalo en un minuto.`,
+  notMet: (name) => `Aún no conoces a ${name}. Inténtalo cuando se despierte.`,
+  teasesItself: "No puedes hacerte una broma a ti. Elige a un vecino.",
   justTeased: (name, minutes) =>
-    `Tu nara ya le hizo una broma a ${name}. Inténtalo de nuevo en ${minutes} min.`,
-  tooManyTeases: "Tu nara ha hecho demasiadas bromas. Inténtalo de nuevo en un minuto.",
-  tooManyWaves: "Tu nara ha enviado demasiados saludos. Inténtalo de nuevo en un minuto.",
+    `Acabas de hacerle una broma a ${name}. Inténtalo en ${minutes} min.`,
+  tooManyTeases: "Demasiadas bromas. Inténtalo en un minuto.",
+  tooManyWaves: "Demasiados saludos. Inténtalo en un minuto.",
   nobodyKeepsNote:
-    "Tu nota aún no está a salvo. Deja esta página abierta hasta que tus amigos la guarden.",
+    "Tu nota aún no está a salvo. No cierres esta página hasta que un vecino la guarde.",
 
-  emptyPostcard: "La postal está vacía. Escribe primero un mensaje.",
-  longPostcard: (most, over) =>
-    `En una postal caben ${most} caracteres. Quita ${over} de tu mensaje.`,
-  noWayHome: "Ahora la postal no podría volver a tu nara. Inténtalo de nuevo en un minuto.",
-  noCarrier: "Ahora ningún vecino puede llevar una postal. Inténtalo de nuevo en un minuto.",
-  notTaken: (name) => `${name} no aceptó la postal. Inténtalo de nuevo en un minuto.`,
-  forgottenPostcard: "Tu nara ha olvidado esta postal. Elige otra.",
+  emptyPostcard: "La postal está en blanco. Escribe algo primero.",
+  longPostcard: (most, over) => `En una postal caben ${most} caracteres. Quita ${over}.`,
+  noWayHome: "Ahora mismo la postal no podría volver. Inténtalo en un minuto.",
+  noCarrier: "Ahora mismo nadie puede llevar tu postal. Inténtalo en un minuto.",
+  notTaken: (name) => `${name} no ha recogido tu postal. Inténtalo en un minuto.`,
+  forgottenPostcard: "Esa postal ya no está disponible. Elige otra.",
 
-  unknownPlayer: (name) => `Espera a que tu nara conozca a ${name}.`,
+  unknownPlayer: (name) => `Podrás jugar cuando conozcas a ${name}.`,
   stillPlaying: (name) => `Termina primero tu partida con ${name}.`,
-  tooManyGames: "Demasiadas partidas. Espera un minuto.",
-  silentPlayer: (name) => `${name} no responde. Juega con otro vecino.`,
-  unreachablePlayer: (name) => `No se puede llegar a ${name}. Inténtalo de nuevo en un minuto.`,
-  unwillingPlayer: (name) => `${name} no quiere jugar ahora. Inténtalo más tarde.`,
+  tooManyGames: "Demasiadas partidas. Inténtalo en un minuto.",
+  silentPlayer: (name) => `${name} no responde. Prueba con otro vecino.`,
+  unreachablePlayer: (name) => `No se puede contactar con ${name}. Inténtalo en un minuto.`,
+  unwillingPlayer: (name) => `${name} no tiene ganas de jugar. Inténtalo más tarde.`,
   stopped: "Tu nara se ha detenido. Recarga la página.",
 
-  stillVoting: "Ya hay una votación sobre tu nara. Espera el resultado.",
-  justStarted: "Tu nara acaba de empezar. Inténtalo de nuevo en unos minutos.",
+  stillVoting: "Ya hay una votación en curso. Espera al resultado.",
+  justStarted: "Tu nara acaba de arrancar. Inténtalo en unos minutos.",
   notReportedYet:
-    "Tu nara aún no sabe cuándo lo vieron sus vecinos por primera vez. Inténtalo de nuevo en unos minutos.",
-  wasDisconnected: "Tu nara estuvo desconectado. Inténtalo de nuevo en unos minutos.",
-  hasCheckpoint: "Tu nara ya tiene un acta nueva. Inténtalo de nuevo en diez minutos.",
+    "Ningún vecino ha informado aún de cuándo vio a tu nara por primera vez. Inténtalo en unos minutos.",
+  wasDisconnected: "Tu nara ha estado sin conexión. Inténtalo en unos minutos.",
+  hasCheckpoint: "Tu nara ya tiene un checkpoint reciente. Inténtalo en diez minutos.",
   tooFewOnline: (needed, online) =>
-    `Una votación necesita ${needed} vecinos, pero hay ${online} en línea. Inténtalo más tarde.`,
+    `Para votar hacen falta ${needed} vecinos en línea y hay ${online}. Inténtalo más tarde.`,
   voteCutOff: "se perdió la conexión con la plaza durante la votación",
-  noVotes: "ningún vecino de confianza votó. Quizá los vecinos aún no conocen a tu nara",
+  noVotes: "no votó ningún vecino de confianza. Puede que aún no conozcan a tu nara",
   tooFewVotes: (votes, needed) => `solo hubo ${votes} de los ${needed} votos necesarios`,
   noAgreement: (votes, needed) =>
-    `dos veces, menos de ${needed} de ${votes} votos fueron válidos e iguales`,
+    `tras dos rondas, menos de ${needed} de los ${votes} votos eran válidos y coincidían`,
   invalidResult: "el resultado acordado no es válido",
 };
 
 export const friends: typeof english.friends = {
-  noFriend: "Este nara no es tu amigo. Invítalo primero.",
-  tooManyFriends: (most) => `Tienes ${most} amigos y no caben más. Quita uno primero.`,
-  tooManyInvitations: (most) => `Tienes ${most} invitaciones abiertas. Retira una primero.`,
+  noFriend: "Aún no es tu amigo. Envíale antes una invitación.",
+  tooManyFriends: (most) => `Has llegado al límite de ${most} amigos. Elimina a alguno primero.`,
+  tooManyInvitations: (most) => `Tienes ${most} invitaciones pendientes. Retira alguna primero.`,
   tooManyMuted: (most) => `Has silenciado a ${most} naras. Deja de silenciar a uno primero.`,
   tooManyRequests: (name) =>
     `${name} tiene demasiadas solicitudes pendientes. Inténtalo más tarde o envíale una invitación.`,
   unknownInvitation:
     "Esta invitación ha caducado o se ha retirado, o el enlace está incompleto. Pide una nueva.",
   noPerson: (name) =>
-    `${name} vive en un servidor y no se le puede preguntar. Si tiene una persona, envíale una invitación.`,
+    `${name} vive en un servidor y no recibe solicitudes de amistad. Si sabes de quién es, envíale una invitación.`,
   damagedInvitation:
     "Esta invitación está incompleta. Pide que te envíen otra vez el enlace entero.",
   ownInvitation: "Esta invitación es tuya. Envíasela a un amigo.",
@@ -215,76 +215,74 @@ export const friends: typeof english.friends = {
     `Aquí no hay nadie que se llame ${name}. Pídele que abra su nara e inténtalo de nuevo.`,
   expiredInvitation: "Esta invitación ha caducado. Pide una nueva.",
   withdrawnInvitation: "Esta invitación se ha retirado. Pide una nueva.",
-  emptyLetter: "La carta está vacía. Escribe algo primero.",
-  longLetter: (most, over) => `En una carta caben ${most} caracteres. Acorta la tuya en ${over}.`,
-  stillOnItsWay: "Lo último sigue en camino. Inténtalo cuando haya llegado.",
-  theirTurn: "Le toca a tu amigo. Espera su respuesta.",
-  serverFull: "El servidor no tiene espacio para más amigos ahora. Inténtalo mañana.",
+  emptyLetter: "La carta está en blanco. Escribe algo primero.",
+  longLetter: (most, over) => `En una carta caben ${most} caracteres. Quita ${over}.`,
+  stillOnItsWay: "Tu último envío sigue en camino. Inténtalo cuando se entregue.",
+  theirTurn: "Le toca a tu amigo.",
+  serverFull: "El servidor no admite más amistades por ahora. Inténtalo mañana.",
 };
 
 export const userData: typeof english.userData = {
-  readFailed:
-    "Ahora no se pueden leer tus datos en este dispositivo. No se ha borrado nada. Recarga la página.",
+  readFailed: "No se pueden leer tus datos. No se ha borrado nada. Recarga la página.",
   writeFailed:
-    "No se pudo guardar en tu dispositivo. Comprueba que tenga espacio e inténtalo de nuevo.",
+    "No se pudo guardar. Comprueba que tu dispositivo tenga espacio y vuelve a intentarlo.",
   notStored:
     "La sincronización está desactivada y este dispositivo no tiene almacenamiento, así que tus cambios no se guardan.",
   tooLarge: "Es demasiado largo para guardarlo. Acórtalo.",
   quota:
-    "Tu copia en el servidor está llena, así que los últimos cambios solo están en este dispositivo. Guarda una copia en un archivo.",
+    "Tu copia en línea está llena: los últimos cambios solo están en este dispositivo. Guarda una copia en un archivo.",
   damagedBackup: "Esta copia está dañada. Prueba con otra.",
   foreignBackup: "Esta copia es de otro nara. Prueba con otra.",
 };
 
 export const host: typeof english.host = {
-  error: "Hubo un error. Los detalles están en la consola del navegador. Inténtalo de nuevo.",
-  invalidInput:
-    "No es posible: lo que indicaste no es válido o es demasiado grande. Cámbialo e inténtalo de nuevo.",
-  starting: "Tu nara está arrancando. Espera un momento.",
-  noNara: "Aún no hay ningún nara. Importa un alma o crea un nara nuevo.",
-  useOtherTab: (name) => `${name} está en otra pestaña. Usa esa pestaña o ciérrala.`,
-  closeOtherTab: (name) => `${name} está en otra pestaña. Ciérrala primero.`,
-  onOtherDevice: (name) => `${name} está ahora en otro dispositivo. Tráelo de vuelta primero.`,
-  storedMeanwhile: "Otra pestaña guardó un alma mientras tanto, así que aquí no cambió nada.",
+  error: "Algo ha fallado. Vuelve a intentarlo o consulta la consola del navegador.",
+  invalidInput: "No es válido o es demasiado grande. Cámbialo y vuelve a intentarlo.",
+  starting: "Tu nara aún se está despertando. Espera un momento.",
+  noNara: "Aún no tienes un nara. Crea uno o restaura una copia.",
+  useOtherTab: (name) => `${name} está abierto en otra pestaña. Ve a ella o ciérrala.`,
+  closeOtherTab: (name) => `${name} está abierto en otra pestaña. Ciérrala primero.`,
+  onOtherDevice: (name) => `${name} está abierto en otro dispositivo. Elige antes «Usar aquí».`,
+  storedMeanwhile: "Otra pestaña acaba de guardar un nara, así que aquí no ha cambiado nada.",
 
-  emptySoul: "Esto no es un alma, porque está vacío.",
-  soulLength: (length) =>
-    `Esto no es un alma. Un alma tiene unos 55 caracteres, y esto tiene ${length}.`,
+  emptySoul: "Eso no es un alma: está vacío.",
+  soulLength: (length) => `Eso no es un alma: tiene ${length} caracteres, y un alma tiene unos 55.`,
   soulCharacter: (character) =>
-    `Esto no es un alma. Un alma no puede contener «${character}» (base58).`,
+    `Eso no es un alma: las almas nunca llevan «${character}». Revisa el texto.`,
   badName: (name) =>
-    `«${name}» no puede ser un nombre. Usa de 1 a 63 minúsculas (a–z), cifras y guiones, y no empieces con un guion.`,
-  genericName: (name) => `Muchas máquinas se llaman «${name}». Elige otro nombre.`,
-  takenName: (name) => `Uno de tus vecinos se llama ${name}. Elige otro nombre.`,
+    `«${name}» no es un nombre válido. Usa de 1 a 63 minúsculas (a–z), números y guiones, sin empezar por guion.`,
+  genericName: (name) => `«${name}» es un nombre demasiado común. Elige otro.`,
+  takenName: (name) => `Ya hay un vecino que se llama ${name}. Elige otro nombre.`,
   hiddenName: (name) =>
-    `Los lectores de los sitios web solo ven nombres generados, así que nadie vería a ${name}.`,
-  tooLate: "Es demasiado tarde. El nara anterior ya se borró. Importa su alma si la guardaste.",
+    `En otras webs solo se ven los naras con nombre generado, así que nadie vería a ${name}.`,
+  tooLate: "Ese nara ya se ha borrado. Si tienes una copia de seguridad, restáurala.",
   tooManyReplaced: (most) =>
-    `Este navegador ya guarda ${most} naras reemplazados, cada uno por un día. Recupera uno o inténtalo más tarde.`,
+    `Ya has sustituido ${most} naras en un día. Recupera alguno o inténtalo más tarde.`,
   signOutOffline:
-    "Para cerrar sesión hace falta conexión; si no, tu nara podría volver solo. Inténtalo cuando tengas conexión, o borra los datos y las cookies de este sitio en el navegador.",
+    "Necesitas conexión para cerrar sesión. Inténtalo más tarde o borra los datos y las cookies de este sitio en el navegador.",
   signOutFailed:
     "No se pudo quitar a tu nara de este dispositivo. Borra los datos de este sitio en el navegador.",
   badWrappedSoul:
-    "El servidor envió un nara que no se puede leer. Recarga la página y vuelve a intentarlo.",
+    "No se pudo leer el nara que envió el servidor. Recarga la página y vuelve a intentarlo.",
 
-  cannotRead: "No se puede leer el almacenamiento de este navegador.",
-  notASoul: "Lo que está guardado no es un alma con nombre.",
-  importStopped: "La importación se detuvo antes del final del archivo. Inténtalo de nuevo.",
-  outboxFull: (most) => `${most} postales aún no han vuelto. Espéralas o borra una.`,
+  cannotRead: "No se puede leer el almacenamiento de este navegador. Recarga la página.",
+  notASoul: "Los datos guardados no son de un nara válido.",
+  importStopped: "La importación no ha terminado. Vuelve a intentarlo.",
+  outboxFull: (most) =>
+    `Ya tienes ${most} postales en camino. Espera a que vuelva alguna o borra una.`,
 
-  badAddress: "Esta no es la dirección de una plaza. Revisa también el usuario y la contraseña.",
+  badAddress: "La URL de la plaza no es válida. Escribe una como wss://plaza.example:9001/mqtt.",
   hashInAddress: (address) => `La dirección «${address}» no puede contener «#». Quita esa parte.`,
   insecureAddress: (address) =>
-    `Esta página usa https, así que la dirección «${address}» debe empezar con wss://.`,
+    `Esta página usa https, así que la dirección «${address}» debe empezar por wss://.`,
 };
 
 export const unreachable: typeof english.unreachable = {
-  offPlaza: "elegiste no usar la plaza",
+  offPlaza: "la plaza está desactivada",
   refused: (code) => connackReasons[code] ?? `la plaza rechazó la conexión (código ${code})`,
   noBroker: () => connackReasons[3],
-  nobodyAnswers: (address) => `nadie responde en ${address}`,
-  timeout: (address) => `${address} no respondió a tiempo`,
+  nobodyAnswers: (address) => `${address} no responde`,
+  timeout: (address) => `se agotó el tiempo de conexión con ${address}`,
   silentPlaza: "la plaza dejó de responder",
   goingAway: "el servidor de la plaza se está apagando",
   restarting: () => "el servidor de la plaza se está reiniciando",
@@ -295,9 +293,9 @@ export const unreachable: typeof english.unreachable = {
 
 const connackReasons = [
   undefined,
-  "la plaza no habla MQTT 3.1.1",
-  "la plaza no acepta este nombre",
-  "el servidor no puede llegar a su bróker",
+  "la plaza no admite MQTT 3.1.1",
+  "la plaza rechazó el ID de cliente",
+  "el servidor no puede conectar con su bróker",
   "usuario o contraseña incorrectos",
-  "la plaza no nos deja entrar: el usuario o la contraseña faltan o son incorrectos",
+  "sin autorización: el usuario o la contraseña faltan o son incorrectos",
 ] as const;

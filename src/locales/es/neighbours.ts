@@ -63,14 +63,10 @@ export const profile: typeof english.profile = {
 };
 
 export const life: typeof english.life = {
-  title: "Su vida",
-  teasesMost: (friend) => ["Le hace bromas sobre todo a ", friend, "."],
-  teasedMostBy: (friend) => ["Quien más bromas le hace es ", friend, "."],
-  place: (place, cloutLink) => [
-    "Ocupa ",
-    cloutLink(`el puesto ${place} en fama`),
-    ", según tu nara.",
-  ],
+  title: "Se dice en la colina",
+  teasesMost: (friend) => ["Le encanta tomarle el pelo a ", friend, "."],
+  teasedMostBy: (friend) => ["Quien más le toma el pelo es ", friend, "."],
+  place: (place, cloutLink) => ["Va ", cloutLink(`${place}.º en fama`), ", según tu nara."],
 };
 
 export const deedResults: typeof english.deedResults = {

@@ -2,46 +2,46 @@ import type * as english from "../en/settings.ts";
 
 export const settings: typeof english.settings = {
   title: "Ajustes",
-  nickname: "Apodo",
-  nicknameHint: "Todos lo ven antes que el nombre.",
+  nickname: "Tu nombre",
+  nicknameHint: "Así te llaman los vecinos. Cualquiera puede verlo.",
   saved: "Guardado.",
-  notSaved: "Cambiado, pero sin guardar. Dura hasta que cierres esta página.",
-  manners: "Lo que hace por su cuenta",
-  teasesOthers: { label: "Hacer bromas" },
+  notSaved: "No se pudo guardar. El cambio durará hasta que cierres la página.",
+  manners: "Comportamiento",
+  teasesOthers: { label: "Bromear con los vecinos" },
   followsTrends: { label: "Seguir modas" },
-  quietHours: { label: "Horas de silencio", meaning: "Sin bromas, modas nuevas ni notificaciones" },
+  quietHours: { label: "No molestar", meaning: "Sin bromas, modas nuevas ni notificaciones" },
   fromMinute: "Desde",
   toMinute: "Hasta",
-  sameTimes: "Elige dos horas distintas.",
+  sameTimes: "La hora de inicio y la de fin deben ser distintas.",
   thisDevice: "En este dispositivo",
   language: "Idioma",
-  languageNotStored: "Este navegador no puede guardar tu elección. Cambia el idioma del navegador.",
+  languageNotStored: "No se pudo guardar el idioma. Cámbialo en los ajustes del navegador.",
   "without-eyes": { label: "Sin ojos", meaning: "Como los primeros naras" },
-  sound: { label: "Sonidos suaves" },
+  sound: { label: "Sonidos" },
   vibration: { label: "Vibración" },
-  keeping: "Conserva a tu nara",
-  whyBackup: "No compartas el archivo de tu copia: quien lo tenga puede ser tu nara.",
+  keeping: "Copia de seguridad y dispositivos",
+  whyBackup: "No compartas tu copia: quien la tenga podrá usar tu nara.",
   saveBackup: "Guardar una copia",
   startOver: "Empezar de cero",
 };
 
 export const sync: typeof english.sync = {
   title: "Sincronización",
-  toggle: { label: "Respaldar y sincronizar", meaning: "Con cifrado de extremo a extremo" },
+  toggle: { label: "Guardar y sincronizar", meaning: "Con cifrado de extremo a extremo" },
   synced: (ago) => `Última copia: ${ago}`,
   states: {
-    empty: "Aún no hay nada que respaldar",
+    empty: "Aún no hay nada que guardar",
     syncing: "Guardando la copia…",
     offline: "Ahora no se puede guardar la copia. Tu nara seguirá intentándolo.",
     quota:
-      "Tu copia en el servidor está llena, así que los últimos cambios solo están en este dispositivo. Las cartas nuevas siguen llegando, pero tus amigos no las verán como entregadas hasta que haya espacio o desactives la sincronización.",
+      "Tu copia en línea está llena: los últimos cambios solo están en este dispositivo. Seguirás recibiendo cartas, pero no constarán como entregadas hasta que liberes espacio o desactives la sincronización.",
     off: "La sincronización está desactivada. Todo se queda en este dispositivo.",
     unsupported: "Este sitio no ofrece sincronización. Todo se queda en este dispositivo.",
   },
   deleting:
-    "La sincronización está desactivada. La copia del servidor se borrará en cuanto haya conexión.",
+    "La sincronización está desactivada. Tu copia en línea se borrará en cuanto haya conexión.",
   turnOffWarning:
-    "Esto borra la copia del servidor y detiene la sincronización en todos tus dispositivos. Cada carta llegará a un solo dispositivo. Tu llave de acceso, tu enlace de recuperación y la recuperación automática dejarán de funcionar. No se borra nada de este dispositivo.",
+    "Se borrará tu copia en línea y tus dispositivos dejarán de sincronizarse. Cada carta llegará solo a uno, y tu llave de acceso, tu enlace de recuperación y la recuperación automática dejarán de funcionar. No se borrará nada de este dispositivo.",
   turnOff: "Desactivar y borrar",
 };
 
@@ -72,33 +72,32 @@ export const name: typeof english.name = {
 };
 
 export const backup: typeof english.backup = {
-  downloaded: (file) => `${file} está en tus descargas.`,
-  file: "Archivo de la copia",
-  pasted: "O su texto",
+  downloaded: (file) => `Se ha descargado ${file}.`,
+  file: "Copia de seguridad",
+  pasted: "O pega su contenido",
   name: "Nombre",
-  nameHint: "Déjalo vacío para usar el nombre con el que nació.",
+  nameHint: "Déjalo en blanco para usar el nombre con el que nació.",
   check: "Comprobar",
-  tooLarge: "Este archivo es demasiado grande para ser una copia. Elige otro.",
-  nothingChosen: "Elige el archivo de una copia o pega su texto.",
-  whose: (name) => `Este es ${name}.`,
-  brokenBond: "Antes tenía otro nombre, así que quizá los demás no lo reconozcan.",
-  same: "Este es tu nara actual. No hay nada que restaurar.",
+  tooLarge: "Ese archivo es demasiado grande para ser una copia. Elige otro.",
+  nothingChosen: "Elige una copia de seguridad o pega su contenido.",
+  whose: (name) => `Es ${name}.`,
+  brokenBond: "Antes se llamaba de otra forma, así que puede que no lo reconozcan.",
+  same: "Ya estás usando este nara, así que no hay nada que restaurar.",
   replaces: (name) =>
-    `Esto reemplaza a ${name}. Puedes recuperarlo durante un día, pero sin sus recuerdos. Después, solo con su copia.`,
-  onlySoul:
-    "No se pudieron leer tus amigos, tus cartas, tu nota ni tu álbum, así que no están en ella.",
+    `Sustituirá a ${name}. Tienes un día para deshacerlo, aunque perderá sus recuerdos. Después necesitarás su copia de seguridad.`,
+  onlySoul: "La copia no incluye tus amigos, cartas, nota ni álbum, porque no se pudieron leer.",
   friendsStay:
-    "Tus amigos, tus cartas, tu nota y tu álbum pertenecen a tu nara actual. Guarda su copia para conservarlos.",
+    "Tus amigos, cartas, nota y álbum se quedan con tu nara actual. Guarda una copia para no perderlos.",
   savePresent: (name) => `Guardar una copia de ${name}`,
   confirm: (name) => `Restaurar a ${name}`,
 };
 
 export const unreadable: typeof english.unreadable = {
-  title: "No se puede leer tu nara guardado",
-  nothingChanges: "Nada cambia hasta que restaures una copia o crees un nara nuevo.",
-  stored: "Texto guardado",
+  title: "No se pudo leer tu nara",
+  nothingChanges: "No cambiará nada hasta que restaures una copia o crees un nara nuevo.",
+  stored: "Datos guardados",
   importTitle: "Restaura una copia",
   createTitle: "O crea un nara nuevo",
-  warning: "Esto sobrescribe el texto guardado. Cópialo antes por si lo necesitas.",
+  warning: "Se sobrescribirán los datos guardados. Cópialos antes, por si acaso.",
   confirm: "Sobrescribir y crear",
 };

@@ -26,11 +26,11 @@ test("a tease is described with a quip about its target, or with its reason if t
 test("a report says what happened, and then who noticed it", () => {
   const report = { type: "observation", actor: "alice", target: "bob" };
   expect(describeNew("social", { ...report, reason: "offline" })).toMatchObject({
-    ...{ text: "bob has left", detail: "alice noticed it" },
+    ...{ text: "bob has left", detail: "spotted by alice" },
   });
   const ownReport = { ...report, target: "alice", reason: "journey-complete" };
   expect(describeNew("social", ownReport)).toMatchObject({
-    ...{ text: "a postcard of alice has returned", detail: "" },
+    ...{ text: "alice's postcard came home", detail: "" },
   });
 });
 
@@ -89,6 +89,6 @@ test("hey_there, chau, seen and checkpoint events are described", () => {
   expect(describeNew("chau", { From: "a" })).toMatchObject({ icon: "👋", text: "a says chau" });
   expect(describeNew("seen", { observer: "a", subject: "b", via: "owl" }).detail).toContain("owl");
   expect(describeNew("checkpoint", { subject: "b", voter_ids: ["x", "y"] }).text).toBe(
-    "2 naras agreed how long b has been awake",
+    "2 naras agreed on b's uptime",
   );
 });

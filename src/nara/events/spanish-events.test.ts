@@ -13,17 +13,14 @@ const examples: { readonly [Kind in EventKindName]: readonly [Partial<Payloads[K
     "hey-there": [[{ From: "ana" }, "ana anuncia su llegada"]],
     chau: [[{ From: "ana" }, "ana dice chau"]],
     checkpoint: [
-      [
-        { subject: "bob", voter_ids: ["x", "y"] },
-        "2 naras acordaron cuánto ha estado despierto bob",
-      ],
+      [{ subject: "bob", voter_ids: ["x", "y"] }, "2 naras confirmaron el tiempo en línea de bob"],
     ],
-    ping: [[{ observer: "ana", target: "bob", rtt: 300 }, "ana midió la distancia hasta bob"]],
+    ping: [[{ observer: "ana", target: "bob", rtt: 300 }, "ana le hizo ping a bob"]],
     seen: [[{ ...report, via: "zine" }, "ana se cruzó con bob"]],
     observation: [
-      [{ ...report, type: "restart", restart_num: 3n }, "bob despertó de nuevo"],
+      [{ ...report, type: "restart", restart_num: 3n }, "bob volvió a despertarse"],
       [{ ...report, type: "first-seen" }, "bob es nuevo por aquí"],
-      [{ ...report, type: "status-change", online_state: "MISSING" }, "bob ha desaparecido"],
+      [{ ...report, type: "status-change", online_state: "MISSING" }, "no se sabe nada de bob"],
     ],
     social: [
       [social("tease", "comeback"), "ana le hace una broma a bob"],

@@ -8,7 +8,7 @@ plazaAcceptance("a plaza in memory", async () => {
   const deserted = createInMemoryPlaza();
   deserted.down();
   const refusing = createInMemoryPlaza();
-  refusing.refuseWith("wrong user or password");
+  refusing.refuseWith("wrong username or password");
   return {
     plaza: memory.plaza,
     deserted: deserted.plaza,

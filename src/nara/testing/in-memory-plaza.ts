@@ -113,7 +113,7 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
 
   const admit = (member: Member): void => {
     if (member.life !== "opening") return;
-    const obstacle = isUp ? refusal : "nobody answers at the plaza in memory";
+    const obstacle = isUp ? refusal : "no response from the plaza in memory";
     if (obstacle !== undefined) {
       end(member, obstacle);
       return;

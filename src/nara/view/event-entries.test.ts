@@ -6,6 +6,6 @@ import { descriptionOf, lineOf } from "./event-entries.ts";
 test("a backfill of a Go nara is not shown as a restart", () => {
   const payload = { observer: "alice", subject: "bob", type: "restart", is_backfill: true };
   const backfill = newSyncEvent("observation", 1n, payload);
-  expect(descriptionOf(backfill, english).text).toBe("somebody remembers bob");
+  expect(descriptionOf(backfill, english).text).toBe("someone remembers bob");
   expect(lineOf(backfill, "carol").action).toBe("backfill");
 });

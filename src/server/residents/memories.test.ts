@@ -83,7 +83,7 @@ test("a resident gets the memories of a file, and invalid lines are logged", asy
   expect(alice.memories()).toEqual([tease(0)]);
   expect(logLines[0]).toBe("info alice: remembers 1 of 1 events");
   expect(logLines[1]).toMatch(
-    /^warn alice: .* has lines without an event \(1\), line 2: it is not a readable/,
+    /^warn alice: .* has lines without an event \(1\), line 2: malformed message/,
   );
 });
 

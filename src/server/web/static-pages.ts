@@ -120,7 +120,7 @@ function calledOrigin(request: HonoRequest): string {
 /** An installed app shows no address bar, so the page has a link. */
 function missingPage(): Response {
   const html = `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width">
-<title>Not found</title><p>This page does not exist.</p><p><a href="/">Open your nara</a></p></html>\n`;
+<title>Not found</title><p>There's nothing here.</p><p><a href="/">Open your nara</a></p></html>\n`;
   return errorPage(404, html, { "content-type": "text/html; charset=utf-8" });
 }
 

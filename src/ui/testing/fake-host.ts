@@ -79,7 +79,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
       },
       "send-postcard": () => accept(undefined),
       "inspect-soul": (typed) => {
-        if (typed.soul.length < 40) return refuse("This is not a soul, because it is too short.");
+        if (typed.soul.length < 40) return refuse("That isn't a soul: it's too short.");
         return accept({
           ...inspectedNara(typed.name || "velvet-otter-204"),
           bondValid: typed.name === "",

@@ -73,12 +73,12 @@ const sampleAt = (at: number, names: readonly string[]) => {
   const other = names[(at * 7 + 3) % names.length] ?? "nobody";
   const kinds = [
     ["social", "😈", `${one} teases ${other}`, "back again? we kept your chair warm"],
-    ["ping", "🏓", `${one} measured the distance to ${other}`, "23.4 ms, a stone's throw"],
+    ["ping", "🏓", `${one} pinged ${other}`, "23.4 ms, a stone's throw"],
     ["observation", "🔄", `${one} woke up again`, "for the 4th time"],
     ["hey-there", "👋", `${one} says hey there`, "one more chair"],
     ["seen", "👀", `${one} came across ${other}`, "between the lines of a zine"],
     ["chau", "👋", `${one} says chau`, "see you later"],
-    ["checkpoint", "📸", `5 naras agreed how long ${one} has been awake`, "7 restarts, 12 h awake"],
+    ["checkpoint", "📸", `5 naras agreed on ${one}'s uptime`, "7 restarts, 12 h awake"],
   ] as const;
   const [kind, icon, text, detail] = kinds[(at * 5 + (at >> 3)) % kinds.length] ?? kinds[0];
   return [kind, one, icon, text, detail] as const;

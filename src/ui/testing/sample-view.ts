@@ -311,7 +311,7 @@ export const sampleClout = ({ me, neighbours }: Pick<NaraView, "me" | "neighbour
       place: at + 1,
       points: 42 / (at + 1) - 2.6,
       changes: [
-        { text: `a postcard of ${name} has returned`, points: 4.6 },
+        { text: `${name}'s postcard came home`, points: 4.6 },
         { text: `${name} teases ${names[(at + 3) % names.length]}`, points: 0.9 },
         { text: `${name} teases ${names[(at + 1) % names.length]}`, points: -0.3 },
       ].map((change, which) => ({ ...change, names, isMatterOfTaste: which > 0, id: `c${which}` })),

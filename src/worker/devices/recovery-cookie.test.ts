@@ -102,7 +102,7 @@ test("signing out fails and changes nothing if the cookie cannot be deleted", as
   const { browser, host, page } = await open({ cookie: aliceKey });
   browser.failure = "offline";
   expect(await ask(host, page, "sign-out", {})).toMatchObject({
-    refusal: expect.stringContaining("needs a connection"),
+    refusal: expect.stringContaining("need to be online"),
   });
   expect(host.naras.first().calls).toEqual(["start"]);
   expect(host.values.stored.has("soul")).toBe(true);
@@ -112,7 +112,7 @@ test("signing out fails if the database cannot be cleared", async () => {
   const { host, page } = await open();
   host.values.failWith("broken");
   expect(await ask(host, page, "sign-out", {})).toMatchObject({
-    refusal: expect.stringContaining("could not be removed"),
+    refusal: expect.stringContaining("Couldn't remove"),
   });
   expect(stateOf(page)?.status).toBe("running");
 });

@@ -162,7 +162,7 @@ function createFakeNara(
     },
     commands: checkedCommands([{ commands: fakeCommands }], alwaysEnglish, () => false),
     checkpoints: {
-      ask: () => refuse("A vote needs 6 neighbours, but 0 are online. Try again later."),
+      ask: () => refuse("A vote needs 6 neighbours online (currently 0). Try again later."),
     },
     memories: () => memories,
     remember: (events) => {

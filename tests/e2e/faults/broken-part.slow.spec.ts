@@ -12,7 +12,7 @@ test.beforeEach(async () => {
 });
 test.afterEach(() => gateway.stop());
 
-const notice = (page: Page) => page.getByRole("alert").filter({ hasText: /could not be/ });
+const notice = (page: Page) => page.getByRole("alert").filter({ hasText: /Couldn't (load|show)/ });
 
 for (const fault of ["a lost connection", "half a script"] as const) {
   test(`views come back after ${fault}`, async ({ page }, info) => {

@@ -48,7 +48,7 @@ test("translated texts keep changing", async ({ page }) => {
   await expect(counter).toHaveText("0 OF /280");
   await field.fill("x".repeat(281));
   await expect(counter).toHaveText("281 OF /280");
-  await expect(page.locator("#postcard-help")).toHaveText("THE MESSAGE IS 1 CHARACTER TOO LONG.");
+  await expect(page.locator("#postcard-help")).toHaveText("YOUR MESSAGE IS 1 CHARACTER TOO LONG.");
 
   // An extension adds a node of its own, wraps an element, and replaces another one by a copy.
   await page.locator(".postcard-actions").evaluate((actions) => {
@@ -59,7 +59,7 @@ test("translated texts keep changing", async ({ page }) => {
   });
   await field.fill("x".repeat(282));
   await expect(counter).toHaveText("282 OF /280");
-  await expect(page.locator("#postcard-help")).toHaveText("THE MESSAGE IS 2 CHARACTERS TOO LONG.");
+  await expect(page.locator("#postcard-help")).toHaveText("YOUR MESSAGE IS 2 CHARACTERS TOO LONG.");
   await expect(page.locator("extension-icon")).toBeAttached();
 });
 

@@ -33,7 +33,7 @@ async function send(page: Page, message: string): Promise<void> {
 }
 const returned = (page: Page) =>
   page.getByRole("list", { name: "Returned postcards" }).getByRole("article");
-const kept = (page: Page) => page.getByRole("region", { name: "Not back yet" });
+const kept = (page: Page) => page.getByRole("region", { name: "On their way" });
 
 test("postcards come home once, also from the first second and from a dead connection", async ({
   page,
@@ -49,11 +49,11 @@ test("postcards come home once, also from the first second and from a dead conne
   await expect(wave).toBeVisible();
   proxy.fallSilent();
   await wave.click();
-  await expect(page.getByText("Your nara is not connected.")).toBeVisible();
+  await expect(page.getByText("Your nara is offline.")).toBeVisible();
   await page.keyboard.press("Escape");
   await navigateTo(page, "Post");
   await send(page, "from a tunnel");
-  await expect(kept(page)).toContainText("It waits");
+  await expect(kept(page)).toContainText("It'll go out");
   proxy.recover();
   await expect(returned(page)).toHaveText([/from a tunnel/, /just born/], { timeout: 100_000 });
   await expect(kept(page)).toHaveCount(0);
@@ -64,11 +64,11 @@ test("a postcard that nobody takes is kept, and can be sent again or deleted", a
   await visitAfterBirth(page, proxy.url);
   await navigateTo(page, "Post");
   await send(page, "anybody?");
-  await expect(kept(page)).toContainText("No neighbour can carry", { timeout: 90_000 });
+  await expect(kept(page)).toContainText("No one can carry", { timeout: 90_000 });
   await page.goto(proxy.url);
-  await page.getByRole("link", { name: "One of your postcards has not come back." }).click();
+  await page.getByRole("link", { name: "One of your postcards hasn't come back." }).click();
   await kept(page).getByRole("button", { name: "Send again" }).click();
-  await expect(kept(page)).toContainText(/anybody\?.*It waits/);
+  await expect(kept(page)).toContainText(/anybody\?.*It'll go out/);
   await kept(page).getByRole("button", { name: "Delete" }).click();
   await expect(kept(page)).toHaveCount(0);
 });

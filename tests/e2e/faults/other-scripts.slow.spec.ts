@@ -12,7 +12,7 @@ test("a nickname keeps its spelling, also for a neighbour", async ({ page, brows
   await visitAfterBirth(other, server.url);
   await visitAfterBirth(page, server.url);
   await openView(page, "/settings");
-  const field = page.getByLabel("Nickname");
+  const field = page.getByLabel("Your name");
   await field.fill(`\u202e${persian} ${family.repeat(5)}`);
   await field.press("Enter");
   await expect(field).toHaveValue(`${persian} ${family.repeat(5)}`);
@@ -27,7 +27,7 @@ test("a postcard is counted by graphemes, and returns as it was written", async 
   await expect(page.locator(".hill > li")).not.toHaveCount(0);
   await openView(page, "/post");
   await page.getByLabel("Message").fill(family.repeat(200));
-  await expect(page.getByText("The message is 37 characters too long.")).toBeVisible();
+  await expect(page.getByText("Your message is 37 characters too long.")).toBeVisible();
   await page.getByLabel("Message").fill(`${persian}\u202e${family.repeat(100)}`);
   await expect(page.locator(".postcard-length")).toHaveText("106 of /280");
   await page.getByRole("button", { name: "Send" }).click();

@@ -11,7 +11,7 @@ const notice = (page: Page) => page.getByRole("alert");
 
 async function expectNicknameAnswer(page: Page, answer: RegExp, nickname = "Ada"): Promise<void> {
   await openView(page, "/settings");
-  await page.getByLabel("Nickname").fill(nickname);
+  await page.getByLabel("Your name").fill(nickname);
   await page.getByRole("button", { name: "Save", exact: true }).click();
   await expect(page.getByRole("dialog").getByText(answer)).toBeVisible();
   await page.keyboard.press("Escape");
@@ -44,8 +44,8 @@ test("with all cookies blocked, a nara lives in memory and offers a backup", asy
   page.on("pageerror", (error) => errors.push(error));
 
   const name = await visitAfterBirth(page, server.url);
-  await expect(notice(page)).toContainText("does not let this page store anything");
-  await expectNicknameAnswer(page, /Changed, but not saved/);
+  await expect(notice(page)).toContainText("is blocking storage");
+  await expectNicknameAnswer(page, /Couldn't save this/);
   const download = page.waitForEvent("download");
   await notice(page).getByRole("button", { name: "Save a backup" }).click();
   expect((await download).suggestedFilename()).toBe(`${name}.soul.txt`);
@@ -57,7 +57,7 @@ test("a nara that is born in a full browser is stored when there is space", asyn
   await page.goto(`${server.url}/healthz`);
   await cdp.send("Storage.overrideQuotaForOrigin", { origin: server.url, quotaSize: 1 });
   const name = await visitAfterBirth(page, server.url);
-  await expect(notice(page)).toContainText("no space left");
+  await expect(notice(page)).toContainText("out of space");
 
   await cdp.send("Storage.overrideQuotaForOrigin", { origin: server.url });
   await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
@@ -72,13 +72,13 @@ test("a page whose data are cleared says so, and stores its nara again", async (
   await cdp.send("Storage.clearDataForOrigin", { origin: server.url, storageTypes: "all" });
   await expect(notice(page)).toContainText("has deleted your nara");
   await page.setViewportSize({ width: 390, height: 800 });
-  await expectNicknameAnswer(page, /couldn't be saved/, "Eve");
+  await expectNicknameAnswer(page, /Couldn't save that/, "Eve");
 
-  await notice(page).getByRole("button", { name: "Store it again" }).click();
+  await notice(page).getByRole("button", { name: "Put it back" }).click();
   await expect(notice(page)).toHaveCount(0);
   await nameAtNextVisit(page);
   await openView(page, "/settings");
-  await expect(page.getByLabel("Nickname")).toHaveValue("Ada");
+  await expect(page.getByLabel("Your name")).toHaveValue("Ada");
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save a backup" }).click();
   expect((await download).suggestedFilename()).toBe(`${name}.soul.txt`);
@@ -87,7 +87,7 @@ test("a page whose data are cleared says so, and stores its nara again", async (
 test("a soul that is damaged while the page is open is not overwritten", async ({ page }) => {
   await visitAfterBirth(page, server.url);
   await storeValue(page, "soul", "garbage");
-  await expectNicknameAnswer(page, /couldn't be saved/);
+  await expectNicknameAnswer(page, /Couldn't save that/);
   await expect(notice(page)).toContainText("is damaged");
 });
 

@@ -47,7 +47,7 @@ export async function navigateTo(page: Page, name: string): Promise<void> {
 
 /** Imports a file with these JSON lines. The memory settings must be open. */
 export const importMemories = (page: Page, dump: string): Promise<void> =>
-  page.getByLabel("Import memories").setInputFiles({
+  page.getByLabel("Import events").setInputFiles({
     name: "memories.jsonl",
     mimeType: "application/x-ndjson",
     buffer: Buffer.from(dump),
@@ -56,7 +56,7 @@ export const importMemories = (page: Page, dump: string): Promise<void> =>
 /** Waits until the nara has fetched missed events. It begins 30 s after its start. */
 export async function missedEventsAreFetched(page: Page): Promise<void> {
   await openView(page, "/under-the-hood/connection");
-  await expect(page.getByText(/fetched .* missed events?/)).toBeVisible({ timeout: 120_000 });
+  await expect(page.getByText(/Fetched .* missed events?/)).toBeVisible({ timeout: 120_000 });
   await page.keyboard.press("Escape");
 }
 

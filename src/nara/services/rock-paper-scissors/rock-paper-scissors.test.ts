@@ -125,7 +125,7 @@ test("a nara that stops during a game has not won", async () => {
   await its.mock.runtime.stop();
   expect(await playing).toEqual({
     ok: false,
-    refusal: "Your nara has stopped. Load the page again.",
+    refusal: "Your nara has stopped. Reload the page.",
   });
   expect(its.told).toEqual([]);
 });
@@ -138,7 +138,7 @@ test("an answer to another game is ignored", async () => {
   await its.mock.deliver(its.bob, commit, { game: "another", seal: "x" }, { inReplyTo });
   expect(await playing).toEqual({
     ok: false,
-    refusal: "bob does not want to play now. Try again later.",
+    refusal: "bob doesn't feel like playing. Try again later.",
   });
 });
 
@@ -148,11 +148,11 @@ test("the refusal distinguishes a nara that does not answer from one that cannot
   await its.mock.clock.advance(answerMs);
   expect(await playing).toEqual({
     ok: false,
-    refusal: "bob does not answer. Play with another neighbour.",
+    refusal: "bob isn't answering. Try another neighbour.",
   });
   expect(await its.game.play("nobody", "rock")).toEqual({
     ok: false,
-    refusal: "Wait until your nara has met nobody.",
+    refusal: "You can play once you've met nobody.",
   });
   expect(its.game.view()).toMatchObject({ won: 0, lost: 0, drawn: 0 });
 });
@@ -225,7 +225,7 @@ test("there is only one game with each neighbour at the same time", async () => 
   void its.game.play("bob", "rock");
   expect(await its.game.play("bob", "paper")).toEqual({
     ok: false,
-    refusal: "Finish your present game with bob first.",
+    refusal: "Finish your game with bob first.",
   });
   await challenged(its, its.bob).heard;
   await its.pass();
@@ -262,7 +262,7 @@ test("the number of challenges in a minute is limited, also for own ones", async
     await playing;
   }
   expect(await mine.game.play("bob", "rock")).toMatchObject({
-    refusal: "Too many games. Wait for a minute.",
+    refusal: "Too many games. Try again in a minute.",
   });
 });
 

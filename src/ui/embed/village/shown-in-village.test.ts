@@ -74,18 +74,18 @@ test("after a minute, the village shows no news, but what a reader can do", () =
   const textAfter = (ms: number, neighbours = [fox]): string =>
     newsIn(villageTexts, sceneTexts, { ...view, neighbours }, afterHowdy, nowMs + ms);
   expect(textAfter(50_000)).toBe("calm-fox-042 says howdy");
-  expect(textAfter(60_000)).toBe("Choose a nara to wave, tease or play");
-  expect(textAfter(60_000, [])).toBe("Looking for the others…");
+  expect(textAfter(60_000)).toBe("Pick a nara to wave, tease or play");
+  expect(textAfter(60_000, [])).toBe("Seeing who's around…");
 });
 
 test("a village does not call its naras neighbours", () => {
   const crowd = { ...afterHowdy, played: [howdy, { ...howdy, actor: "calm-owl" }] };
-  expect(newsIn(villageTexts, sceneTexts, view, crowd, nowMs)).toBe("2 naras come to see you");
+  expect(newsIn(villageTexts, sceneTexts, view, crowd, nowMs)).toBe("2 naras come over to say hi");
 });
 
 test("readers count, my own nara included, and residents do not", () => {
   const reader = { ...sampleNeighbour(0, nowMs), name: "calm-fox-042" };
   const resident = { ...sampleNeighbour(1, nowMs), name: "calm-owl" };
-  expect(hereText(villageTexts, [resident])).toBe("1 reader is here");
-  expect(hereText(villageTexts, [resident, reader])).toBe("2 readers are here");
+  expect(hereText(villageTexts, [resident])).toBe("1 reader here");
+  expect(hereText(villageTexts, [resident, reader])).toBe("2 readers here");
 });

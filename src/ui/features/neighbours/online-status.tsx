@@ -6,11 +6,7 @@ import type { ShownOnline } from "../../components/shown-online.ts";
 export const OnlineStatus = (props: { readonly online: ShownOnline }) => {
   const texts = useTexts("common");
   return (
-    <span
-      class="online-status"
-      data-online={props.online}
-      title={texts.onlineMeaning[props.online]}
-    >
+    <span class="online-status" data-online={props.online}>
       <svg viewBox="0 0 12 12" aria-hidden="true">
         <circle cx="6" cy="6" r="4.200" />
       </svg>

@@ -12,24 +12,24 @@ const searching = { ...kept(0, 0), isSearching: true };
 const usual = { isOffline: false, isOnDevice: true };
 
 test("the text says how safe a note is", () => {
-  expect(noteSafety(texts, searching, usual)).toContain("Asking your friends");
-  expect(noteSafety(texts, kept(0, 0), usual)).toContain("No friend keeps a note");
-  expect(noteSafety(texts, kept(0), usual)).toContain("saved on this device");
+  expect(noteSafety(texts, searching, usual)).toContain("Asking the neighbours");
+  expect(noteSafety(texts, kept(0, 0), usual)).toContain("No saved note");
+  expect(noteSafety(texts, kept(0), usual)).toContain("Saved on this device");
   expect(noteSafety(texts, kept(1), usual)).toBe(
-    "1 of 3 friends keeps your note. Looking for more.",
+    "1 of 3 copies stored. Looking for more neighbours…",
   );
-  expect(noteSafety(texts, kept(2), usual)).toContain("2 of 3 friends keep your note");
+  expect(noteSafety(texts, kept(2), usual)).toContain("2 of 3 copies stored");
   expect(noteSafety(texts, kept(3), usual)).toContain("Your note is safe");
 });
 
 test("without a connection, nobody is asked for the note", () => {
-  expect(noteSafety(texts, searching, { ...usual, isOffline: true })).toContain("No connection");
+  expect(noteSafety(texts, searching, { ...usual, isOffline: true })).toContain("offline");
 });
 
 test("notes of others are counted", () => {
   expect(texts.keptForOthers(0)).toBe("");
-  expect(texts.keptForOthers(1)).toContain("keeps a note");
-  expect(texts.keptForOthers(4)).toContain("keeps 4 notes");
+  expect(texts.keptForOthers(1)).toContain("looking after a note");
+  expect(texts.keptForOthers(4)).toContain("looking after 4 notes");
 });
 
 test("the size of a note is counted in UTF-8 bytes", () => {
@@ -38,7 +38,7 @@ test("the size of a note is counted in UTF-8 bytes", () => {
 });
 
 test("the text warns if neither the device nor a friend keeps the note", () => {
-  expect(noteSafety(texts, kept(0), { ...usual, isOnDevice: false })).toContain("will be lost");
+  expect(noteSafety(texts, kept(0), { ...usual, isOnDevice: false })).toContain("you'll lose it");
 });
 
 const draft = { text: "milk", basedOn: "" };

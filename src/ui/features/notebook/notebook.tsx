@@ -1,4 +1,4 @@
-/** A dialog with one private note, which the device and friends keep encrypted, and a list of these friends. */
+/** A dialog with one private note, stored encrypted on the device and by confidants, and the list of confidants. */
 
 import { createEffect, createSignal, For, on, Show, untrack } from "solid-js";
 import { longestNoteBytes } from "../../../worker/protocol.ts";
@@ -132,9 +132,7 @@ export const Notebook = () => {
             )}
           </For>
         </ul>
-        <p class="help">
-          {texts.howSafe} {texts.keptForOthers(stash.keeping.owners)}
-        </p>
+        <p class="help">{texts.keptForOthers(stash.keeping.owners)}</p>
       </section>
     </Dialog>
   );

@@ -7,10 +7,10 @@ test("a message must not be empty or too long, and spaces at both ends do not co
   expect(messageError(postcardTexts, " \n ")).toBe("Write a message first.");
   expect(messageError(postcardTexts, ` ${"💌".repeat(postcardLimit.characters)} `)).toBeUndefined();
   expect(messageError(postcardTexts, "x".repeat(postcardLimit.characters + 1))).toBe(
-    "The message is 1 character too long.",
+    "Your message is 1 character too long.",
   );
   expect(messageError(postcardTexts, "x".repeat(postcardLimit.characters + 7))).toBe(
-    "The message is 7 characters too long.",
+    "Your message is 7 characters too long.",
   );
 });
 

@@ -19,15 +19,15 @@ const underWay = {
 };
 
 test("the text says only what is known about a postcard on its way", () => {
-  expect(travelStatus(postcardTexts, underWay, "42 s")).toBe("On the way for 42 s.");
+  expect(travelStatus(postcardTexts, underWay, "42 s")).toBe("Sent 42 s ago.");
   expect(travelStatus(postcardTexts, { ...underWay, takenBy: "bob" }, "42 s")).toBe(
-    "On the way for 42 s, taken by bob.",
+    "Sent 42 s ago, picked up by bob.",
   );
   expect(
     travelStatus(postcardTexts, { ...underWay, takenBy: "bob", seenBy: ["bob", "carol"] }, "42 s"),
-  ).toBe("On the way for 42 s, seen by bob and carol.");
+  ).toBe("Sent 42 s ago, spotted by bob and carol.");
   expect(travelStatus(postcardTexts, { ...underWay, isLost: true }, "10 min")).toBe(
-    "It has been away for 10 min. Perhaps it is lost, but it may still return.",
+    "Gone for 10 min. It may be lost, but it could still turn up.",
   );
 });
 

@@ -104,7 +104,6 @@ const Postcards = () => {
       </Section>
       <Show when={otherCarried().length > 0}>
         <Section title={texts.carriedTitle}>
-          <p class="help">{texts.carriedHelp}</p>
           <ul class="travellers">
             <Rows each={otherCarried()}>{(card) => <CarriedPostcard card={card} />}</Rows>
           </ul>

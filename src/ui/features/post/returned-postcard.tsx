@@ -96,7 +96,6 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
             )}
           </For>
         </ol>
-        <p class="help">{texts.signaturesChecked(props.card.hops.length)}</p>
       </details>
     </li>
   );

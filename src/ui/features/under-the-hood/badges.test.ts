@@ -10,11 +10,11 @@ const meaningsIn = (flair: string, trend = "", trendEmoji = "") =>
 
 test("each emoji of a flair is explained once, in order", () => {
   expect(meaningsIn("🐚🪟🎷🍕🍕🍔🐦🆒📡", "bob-style", "🎷")).toEqual([
-    "🐚 its soul was made for its name",
+    "🐚 its soul is bonded to its name",
     "🪟 lives in a browser",
-    "🎷 copies bob's style",
-    "🍕🍔 what it likes",
-    "🐦 thinks that it is the youngest of its neighbourhood",
+    "🎷 copying bob's style",
+    "🍕🍔 favourite things",
+    "🐦 thinks it's the youngest in its barrio",
     "🆒 its machine is idle",
     "📡 woke up less than two minutes ago",
   ]);
@@ -22,8 +22,8 @@ test("each emoji of a flair is explained once, in order", () => {
 
 test("emojis made of several characters stay whole, and a name that does not fit the soul is explained", () => {
   expect(meaningsIn("👤🧑‍🚀❄️")).toEqual([
-    "👤 its soul was made for another name",
-    "🧑‍🚀 has the name of its machine",
+    "👤 its soul is bonded to another name",
+    "🧑‍🚀 named after its machine",
     "❄️ lives on NixOS",
   ]);
 });

@@ -28,19 +28,17 @@ const checkpoint: CheckpointView = {
 };
 
 test("figures are shown in words, unknown ones as unknown", () => {
-  expect(texts.figures(figures)).toBe(
-    "7 restarts, awake for 21 days in total, first seen on 4 March 2026",
-  );
+  expect(texts.figures(figures)).toBe("7 restarts, 21 days of uptime, first seen on 4 March 2026");
   expect(texts.figures({ restarts: 1, uptimeS: 0, firstSeenAtMs: 0 })).toBe(
-    "1 restart, time awake unknown, first day unknown",
+    "1 restart, uptime unknown, first-seen date unknown",
   );
 });
 
 test("an open vote shows the time left, and names the second round", () => {
-  expect(ballotStatus(texts, ballot)).toBe("3 of 7 have voted.");
+  expect(ballotStatus(texts, ballot)).toBe("Votes: 3 of 7.");
   expect(timeLeft(texts, ballot, nowMs + 12_000)).toBe("48 s left");
   expect(timeLeft(texts, ballot, nowMs + 90_000)).toBe("0 s left");
-  expect(ballotStatus(texts, { ...ballot, round: 2 })).toMatch(/^Second round/);
+  expect(ballotStatus(texts, { ...ballot, round: 2 })).toMatch(/^Round 2/);
 });
 
 test("a finished vote shows its result", () => {
@@ -48,7 +46,7 @@ test("a finished vote shows its result", () => {
   expect(ballotStatus(texts, agreed)).toBe("2 naras agreed.");
   expect(timeLeft(texts, agreed, nowMs)).toBe("");
   const failed = { ...ballot, outcome: { is: "failed", why: "nobody voted" } } as const;
-  expect(ballotStatus(texts, failed)).toBe("There is no new checkpoint: nobody voted.");
+  expect(ballotStatus(texts, failed)).toBe("Checkpoint failed: nobody voted.");
 });
 
 test("votes of neighbours and my own votes are shown", () => {
@@ -63,26 +61,26 @@ test("votes of neighbours and my own votes are shown", () => {
 
 test("a checkpoint shows who signed it and which one came before", () => {
   expect(texts.signedBy(checkpoint.voters.length)).toBe(
-    "Your nara has verified the signatures of 1 nara that it trusts",
+    "Verified signatures from trusted peers: 1",
   );
-  expect(previousText(texts, checkpoint, [checkpoint])).toBe("The checkpoint before it is unknown");
+  expect(previousText(texts, checkpoint, [checkpoint])).toBe("Previous checkpoint unknown");
   const first = { ...checkpoint, id: "a", previousId: "" };
   expect(previousText(texts, checkpoint, [checkpoint, first])).toBe(
-    `The checkpoint before it is of ${dateTexts.dateAndTime(nowMs)}`,
+    `Previous checkpoint: ${dateTexts.dateAndTime(nowMs)}`,
   );
-  expect(previousText(texts, first, [checkpoint, first])).toBe("This is the first checkpoint");
+  expect(previousText(texts, first, [checkpoint, first])).toBe("First checkpoint");
 });
 
 test("a vote without a first day is not shown as agreement, because it does not count", () => {
   const empty = { ...vote("bob"), signed: { ...figures, firstSeenAtMs: 0 } };
   expect([empty, vote("bob")].map(isInFavour)).toEqual([false, true]);
-  expect(voteText(texts, empty)).toBe("does not know the first day, so its vote does not count");
+  expect(voteText(texts, empty)).toBe("not counted: no first-seen date");
 });
 
 test("the result says so if the voters agreed on figures that were not proposed", () => {
   const votes = [vote("bob", 9), vote("carol", 9)];
   expect(ballotStatus(texts, { ...ballot, votes, outcome: { is: "agreed", id: "b" } })).toBe(
-    "2 naras agreed with each other, on other figures than those of your nara.",
+    "2 naras agreed on different figures from your nara's.",
   );
 });
 
@@ -95,9 +93,9 @@ test("the page says how long the person must wait after a start and after a chec
       0,
       (atMs) => Math.ceil(atMs / minuteMs - minute),
     );
-  expect(waitAt(3)).toContain("in 5 min at the latest");
+  expect(waitAt(3)).toContain("within 5 min");
   expect(waitAt(8)).toBe("");
   expect(waitAt(3, -20)).toBe("");
-  expect(waitAt(37, 30, 9)).toBe("You can ask again in 3 min.");
+  expect(waitAt(37, 30, 9)).toBe("Available again in 3 min.");
   expect(waitAt(40, 30, 9)).toBe("");
 });

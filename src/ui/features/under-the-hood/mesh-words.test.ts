@@ -8,13 +8,13 @@ test("fetching memories shows its progress, and afterwards its result", () => {
   const never = { recoveryProgress: null, lastRecovery: null };
   expect(recoveryText(texts, never)).toBe("");
   expect(recoveryText(texts, { recoveryProgress, lastRecovery })).toBe(
-    "Fetching memories: 12 so far…",
+    "Fetching missed events: 12 so far…",
   );
   expect(recoveryText(texts, { ...never, lastRecovery })).toBe(
-    "Your nara fetched 12 missed events from 1 neighbour.",
+    "Fetched 12 missed events from 1 neighbour.",
   );
   expect(recoveryText(texts, { ...never, lastRecovery: { ...lastRecovery, sources: [] } })).toMatch(
-    /^No neighbour/,
+    /^No missed events/,
   );
 });
 

@@ -153,7 +153,7 @@ export const Named = (props: { readonly name: string }) => (
 /** People first, and then by name, so that no row moves while somebody reads it. */
 export const NeighbourTable = () => {
   const { client, now, names } = usePage();
-  const { columns, table, unknown, noNeighbours } = useTexts("hood");
+  const { columns, statuses, table, unknown, noNeighbours } = useTexts("hood");
   const common = useTexts("common");
   const ago = (atMs: number): string => (atMs > 0 ? common.timeAgo(now(), atMs) : unknown);
   const sorted = createMemo(() =>
@@ -168,7 +168,7 @@ export const NeighbourTable = () => {
         items={sorted()}
         columns={[
           [columns.name, ({ name }) => <Named name={name} />],
-          [columns.status, (one) => common.online[shownOnline(one, client.view)]],
+          [columns.status, (one) => statuses[shownOnline(one, client.view)]],
           [columns.lastSeen, (one) => ago(one.lastSeenAtMs)],
           [columns.firstSeen, (one) => ago(one.firstSeenAtMs)],
           [columns.restarts, (one) => one.restarts],

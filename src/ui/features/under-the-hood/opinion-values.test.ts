@@ -18,7 +18,7 @@ test("each opinion has a value in its own unit", () => {
   expect(valueText(texts, common, "uptime", 7200, nowMs)).toBe("2 h");
   expect(valueText(texts, common, "clout", 3.06, nowMs)).toBe("+3.1");
   expect(valueText(texts, common, "clout", -0.5, nowMs)).toBe("−0.5");
-  expect(valueText(texts, common, "online", 0, nowMs)).toBe("not online");
+  expect(valueText(texts, common, "online", 0, nowMs)).toBe("offline");
 });
 
 const believed = (belief: Belief, value: number): BeliefView => ({

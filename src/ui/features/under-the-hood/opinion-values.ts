@@ -36,7 +36,7 @@ export function beliefText(
   all: readonly BeliefView[],
   nowMs: number,
 ): string {
-  if (belief === "online") return common.online[online];
+  if (belief === "online") return texts.statuses[online];
   const isKnown = (wanted: Belief): boolean =>
     all.some((one) => one.belief === wanted && one.value > 0);
   const hasNeverRestarted = isKnown("start-time") && !isKnown("restarts");

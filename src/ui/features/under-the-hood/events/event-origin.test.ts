@@ -11,18 +11,16 @@ const event = (parts: Partial<EventView>): EventView => ({
 });
 
 test("an event says who stands behind it", () => {
-  expect(proofText(eventTexts, event({}))).toBe(
-    "It really comes from bob: your nara has checked that.",
-  );
-  expect(proofText(eventTexts, event({ author: "" }))).toMatch(/Several naras agree on it/);
+  expect(proofText(eventTexts, event({}))).toBe("Signed by bob and verified.");
+  expect(proofText(eventTexts, event({ author: "" }))).toMatch(/Signed by several naras/);
   const hearsay = event({ signed: false, author: "", vouchers: ["ann", "eve"] });
-  expect(proofText(eventTexts, hearsay)).toBe("It is only a rumour, told by ann and eve.");
+  expect(proofText(eventTexts, hearsay)).toBe("Unsigned, relayed by ann and eve.");
 });
 
 test("an event says how it came", () => {
   expect(arrivalText(eventTexts, { path: "zine", from: "ann" })).toBe(
-    "It was in the news that ann brought.",
+    "Received in a zine from ann.",
   );
-  expect(arrivalText(eventTexts, { path: "own" })).toBe("Your nara said it itself.");
-  expect(arrivalText(eventTexts, undefined)).toMatch(/forgotten/);
+  expect(arrivalText(eventTexts, { path: "own" })).toBe("Created by your nara.");
+  expect(arrivalText(eventTexts, undefined)).toMatch(/Source unknown/);
 });
