@@ -29,6 +29,7 @@ import { personNamed } from "../src/nara/testing/mesh-nara.ts";
 import { createSeededRandom } from "../src/nara/testing/seeded-random.ts";
 import { createSimulatedCrypto } from "../src/nara/testing/simulated-crypto.ts";
 import { startDailyLife } from "../src/server/residents/daily-life.ts";
+import { createTroupe } from "../src/server/residents/troupe.ts";
 import { createWelcome } from "../src/server/residents/welcome.ts";
 import { createNetwork, type Network, seedOf } from "../tests/support/network.ts";
 import type { BenchOptions } from "./options.ts";
@@ -170,10 +171,16 @@ async function startVillage(residents: number) {
     }),
   );
   guides.forEach(network.mesh.list);
-  const company = { clock, random: createSeededRandom("company"), isQuiet: () => false };
-  const welcome = createWelcome(company);
+  const troupe = createTroupe({
+    clock,
+    random: createSeededRandom("company"),
+    roster: guides,
+    residents: () => naras,
+    isQuiet: () => false,
+  });
+  const welcome = createWelcome(troupe);
   naras.forEach(welcome.add);
-  startDailyLife({ ...company, ...welcome, residents: () => naras });
+  startDailyLife(troupe, welcome);
   await clock.pass({ minutes: 5 });
 
   let pages = 0;

@@ -99,6 +99,7 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "styles",
     "base",
     "components",
+    "features/residents",
     "features/notebook",
     "features/game",
     "features/dreams",

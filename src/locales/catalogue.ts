@@ -4,7 +4,11 @@ import * as english from "./en/index.ts";
 import type { Language } from "./languages.ts";
 
 /** All texts, by topic. */
-export type Catalogue = typeof english & { readonly language: Language };
+export type Catalogue = typeof english & {
+  readonly language: Language;
+  /** The page adds the residents' jokes, by topic, when it has loaded them (resident-lines.ts). */
+  readonly jokes: { readonly about?: Readonly<Record<string, string>> | undefined };
+};
 
 interface LanguageEntry {
   /** In the language itself. */

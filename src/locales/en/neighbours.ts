@@ -1,6 +1,7 @@
 /** The neighbours, the page of one nara, games, and clout. */
 
 import type { Hand } from "../../nara/base/hands.ts";
+import type { CharacterId } from "../../nara/identity/characters.ts";
 import type { Personality, Score } from "../../nara/view/view.ts";
 import { common } from "./common.ts";
 
@@ -13,17 +14,26 @@ export const neighbours = {
   clout: "Clout",
   search: "Search by name",
   found: (count: number) => `${count} found`,
-  none: "Nobody yet. Neighbours appear here when they say howdy.",
-  cutOff: "No connection, so your nara cannot see who is online.",
+  none: "No one yet. Neighbours show up here when they say howdy.",
+  cutOff: "You're offline, so you can't see who's around.",
   kinds: {
-    person: { title: "People", help: "Each of these naras lives in somebody's browser." },
-    unknown: { title: "Not introduced yet", help: "They have not told your nara who they are." },
-    resident: { title: "Residents", help: "Residents are programs. No person is behind them." },
+    person: { title: "People", help: "Visitors like you." },
+    unknown: { title: "New faces", help: "They haven't introduced themselves yet." },
+    resident: { title: "Residents", help: "They live here all year round." },
   },
+  interests: {
+    pim: "collects stones",
+    oda: "predicts the weather",
+    bram: "makes soup",
+    fen: "coaches a snail",
+    ivo: "maps the hill",
+    lumi: "counts the stars",
+    zuzu: "runs lost property",
+  } satisfies Readonly<Record<CharacterId, string>>,
   elsewhere: "in another village",
-  noPeople: "No other person is here now.",
+  noPeople: "No one else is visiting right now.",
   lastVisit: (ago: string) => `Your last visit, ${ago}`,
-  wereOnline: "These neighbours were online then.",
+  wereOnline: "These neighbours were around.",
 };
 
 const times = (count: number): string =>
@@ -34,43 +44,44 @@ const oneOrNumber = (count: number): string => (count === 1 ? "one" : String(cou
 /** The sheet about one neighbour. */
 export const profile = {
   whatIsThis: <Part>(homeLink: (words: string) => Part) => [
-    "A nara is a small creature that lives in a web page and makes friends. You have one now, too. ",
+    "A nara is a small creature that lives in a web page and makes friends. Now you've got one too. ",
     homeLink("Meet your nara"),
   ],
-  /** "It is stubborn, shy and calm." */
+  /** "It's stubborn, shy and calm." */
   character: (personality: Personality) => {
     const [first, second, third] = common.character(personality);
-    return `It is ${first}, ${second} and ${third}.`;
+    return `It's ${first}, ${second} and ${third}.`;
   },
   wave: <Part>(name: string, hidden: (words: string) => Part) => ["Wave", hidden(` at ${name}`)],
   tease: <Part>(name: string, hidden: (words: string) => Part) => ["Tease", hidden(` ${name}`)],
   teaseAgainIn: (minutes: number) => `again in ${minutes} min`,
   play: "Play a game",
+  livedHere: (ms: number) => `has lived here for ${common.age(ms)}`,
   youTwo: "You two",
-  knownFor: (ms: number) => `Your nara has known it for at least ${common.age(ms)}.`,
-  teasedMe: (count: number) => `It has teased your nara ${times(count)}.`,
-  teasedByMe: (count: number) => `Your nara has teased it ${times(count)}.`,
+  knownFor: (ms: number) => `You've known each other for at least ${common.age(ms)}.`,
+  teasedMe: (count: number) => `It's teased you ${times(count)}.`,
+  teasedByMe: (count: number) => `You've teased it ${times(count)}.`,
   games: ({ won, lost, drawn }: Score) =>
-    `Games that you began: your nara won ${won}, it won ${lost}, ${drawn} drawn.`,
-  postcardsPassedOn: (count: number) => `It has passed on ${oneOrNumber(count)} of your postcards.`,
+    `Games: you've won ${won}, lost ${lost} and drawn ${drawn}.`,
+  postcardsPassedOn: (count: number) => `It's passed on ${oneOrNumber(count)} of your postcards.`,
   searching: "Looking for this nara…",
   likesMe: {
-    little: "It probably does not like your nara much yet.",
-    some: "It probably likes your nara.",
-    much: "It probably likes your nara a lot.",
+    little: "It hasn't warmed to you yet.",
+    some: "It seems to like you.",
+    much: "It seems very fond of you.",
   },
   kinds: {
-    me: "This is your own nara.",
-    person: "The nara of a person.",
-    resident: "A resident: a program, with no person behind it.",
-    unknown: "It has not told your nara who it is yet.",
+    me: "This is your nara.",
+    person: "Someone else's nara.",
+    resident: "A resident.",
+    unknown: "It hasn't introduced itself yet.",
   },
   lately: "Lately",
-  impostor: "Another nara has tried to use this name. Your nara ignores that one.",
+  impostor: "Another nara tried to use this name. Yours is ignoring the impostor.",
   livesElsewhere: "It lives in another village.",
-  notMet: "Your nara has not met it yet. If it says howdy, you will see it here.",
-  asleep: "It is asleep now. When it wakes up, your nara can meet it.",
-  lastVisit: (ago: string) => `Your nara knew it at your last visit, ${ago}.`,
+  notMet: "You haven't met yet.",
+  asleep: "It's asleep right now.",
+  lastVisit: (ago: string) => `You saw it on your last visit, ${ago}.`,
 };
 
 /** How a nara lives. */

@@ -1,6 +1,5 @@
 /** The scene on Home, and what naras say in it. */
 
-import type { TeaseTopic } from "../../nara/events/tease-topics.ts";
 import { common } from "./common.ts";
 
 /** The name of a nara. Null for my own nara, which is "you". */
@@ -218,38 +217,6 @@ export const scene = {
 
 /** What a nara says when it teases. At most twelve words. */
 export const jokes = {
-  about: {
-    snoring: "you snore. the owls have moved away",
-    soup: "your soup is warm water with ambitions",
-    shadow: "your shadow asked if it can live with me",
-    dancing: "was that a dance, or a bee?",
-    roundness: "careful on the hill. last time you rolled",
-    singing: "lovely song. is it over?",
-    garden: "you have watered that stone for a week",
-    hiding: "you glow. we always know where you hide",
-    moon: "the moon is not following you. it has a job",
-    snail: "the snail says you are holding it up",
-    roof: "nice roof. does it come with a house?",
-    naps: "you took a nap to rest from your nap",
-    glow: "could you glow more quietly?",
-    puddle: "i saw you say sorry to a puddle",
-    counting: "you counted one sheep and lost count",
-    socks: "why all the socks? you have no feet",
-    cake: "your cake is holding my door open",
-    echo: "even your echo changes the subject",
-    directions: "you got lost. on one hill",
-    diary: "i read your diary. more dragons, please",
-    umbrella: "that is my umbrella. it is not a boat",
-    moths: "the moths only like you for your light",
-    exercise: "wobbling is not a sport",
-    secrets: "your secret is safe with all of us",
-    handwriting: "nice handwriting. which side is up?",
-    lateness: "you were late for yesterday",
-    scarecrow: "you lost an argument with the scarecrow",
-    tea: "your tea has never met a leaf",
-    hands: "even a rock would beat your paper",
-    clouds: "that cloud looks like you, but busier",
-  } satisfies Readonly<Record<TeaseTopic, string>>,
   /** For teases without a topic. The nara chooses one by the id of the event (src/nara/events/joke-keys.ts). */
   plain: [
     "i found your marbles. i am keeping them",

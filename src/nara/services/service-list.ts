@@ -4,6 +4,7 @@
  */
 
 import type { CommandsOf, ViewsOf } from "../runtime/service-api.ts";
+import { createAcquaintances } from "./acquaintances/acquaintances.ts";
 import { createBackup } from "./backup/backup.ts";
 import type { FriendsService } from "./friends/friends.ts";
 import { createNotifications } from "./notifications/notifications.ts";
@@ -35,6 +36,7 @@ export const listServices = (connected: {
     // These need only their context.
     createAlbum(),
     createPlant(),
+    createAcquaintances(),
     createBackup(),
     createNotifications(),
     createRockPaperScissors(),

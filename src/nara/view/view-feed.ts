@@ -9,6 +9,7 @@ import type { Cancel, Clock } from "../base/ports.ts";
 import type { CurrentTexts, Texts, Wording, Words } from "../base/texts.ts";
 import { isEvidence } from "../events/social.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
+import { characterName, findCharacter } from "../identity/characters.ts";
 import type { Identity } from "../identity/identity.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import type { Runtime } from "../runtime/runtime.ts";
@@ -303,9 +304,12 @@ function neighbourView(
   { presence, runtime, ownerMayTeaseAtMs }: ViewFeedParts,
 ): NeighbourView {
   const { name, status, life, greetedMe } = neighbour;
+  const isGuide = runtime.trust.tierOf(name) === "guide";
+  const character = isGuide ? findCharacter(runtime.mesh.guides(), name) : undefined;
   return {
     name,
-    nickname: status.nickname,
+    nickname: character === undefined ? status.nickname : characterName(character),
+    character,
     id: status.id,
     aura: status.aura,
     personality: status.personality,
@@ -325,7 +329,7 @@ function neighbourView(
     memoryMode: status.memoryMode,
     greetedMe,
     ownerMayTeaseAtMs: ownerMayTeaseAtMs(name),
-    isGuide: runtime.trust.tierOf(name) === "guide",
+    isGuide,
     keyConflicts: runtime.keyring.conflictsOf(name),
   };
 }

@@ -6,6 +6,7 @@
 
 import type { EventKindName } from "../events/event-kinds.ts";
 import type { TeaseReason } from "../events/quips.ts";
+import type { CharacterId } from "../identity/characters.ts";
 import type { Aura, Barrio, OnlineState, Personality } from "../identity/looks.ts";
 import type { MemoryMode } from "../identity/memory-mode.ts";
 import type { ForgetReason } from "../ledger/ledger-types.ts";
@@ -89,8 +90,10 @@ export interface MeView extends NaraLooks {
 }
 
 export interface NeighbourView extends NaraLooks {
-  /** "" for none. */
+  /** "" for none. For a resident with a character, it is the character's name. */
   readonly nickname: string;
+  /** Only guides have one, so a stranger cannot claim it. */
+  readonly character?: CharacterId | undefined;
   readonly publicKey: string;
   readonly online: OnlineState;
   /** 0 if it was never seen. */

@@ -34,6 +34,7 @@ import type { ChosenResidents } from "./resident-souls.ts";
 import type { Resident, Residents } from "./residents.ts";
 import { startResidents } from "./residents.ts";
 import { soulsOfVillage } from "./stored-souls.ts";
+import { createTroupe } from "./troupe.ts";
 import { createWelcome } from "./welcome.ts";
 
 export interface OwnResidents {
@@ -173,13 +174,15 @@ function runVillage(parts: OwnResidentsParts, run: VillageRun): Residents {
   const usesServer = (name: string): boolean =>
     (relay?.hasVisitor(name) ?? true) &&
     (options.nats.length > 0 || plaza.clientNames().includes(name));
-  const company = {
+  const troupe = createTroupe({
     clock,
     random,
+    roster: keys,
+    residents: () => residents.joined(),
     isQuiet: () => isQuiet(options.manners, minuteOfDay()),
-    isVisitor: (name: string) => hasOwnPlaza || usesServer(name),
-  };
-  const welcome = createWelcome(company);
+    usesServer: (name) => hasOwnPlaza || usesServer(name),
+  });
+  const welcome = createWelcome(troupe);
   const looks = parts.embeddedNaras.answerFor(village);
   const earlierSummaries = village === firstVillage ? parts.earlierSummaries : [];
   const isInCluster = options.nats.length > 0;
@@ -187,7 +190,7 @@ function runVillage(parts: OwnResidentsParts, run: VillageRun): Residents {
     ? openBackup({ ...parts, village, residents: keys, earlierSummaries, isInCluster })
     : undefined;
   const afterChau: Cancel[] = [looks.stop];
-  const residents = startResidents({
+  const residents: Residents = startResidents({
     ...parts,
     plaza,
     identities: run.identities,
@@ -209,8 +212,7 @@ function runVillage(parts: OwnResidentsParts, run: VillageRun): Residents {
   const writeState = () => Promise.all([looks.write(), backup?.write(residents.joined())]);
   const timers = [setTimeout(writeState, firstWriteMs), setInterval(writeState, writeEveryMs)];
   const tasks: Cancel[] = [welcome.stop];
-  if (!options.calmResidents)
-    tasks.push(startDailyLife({ ...company, ...welcome, residents: residents.joined }));
+  if (!options.calmResidents) tasks.push(startDailyLife(troupe, welcome));
   return {
     ...residents,
     async stop(isReplaced) {

@@ -6,16 +6,16 @@ import type { Guide, MeshTransport } from "../../nara/base/mesh-transport.ts";
 import type { Cancel, Clock, Crypto, Log, Plaza, Ports, Random } from "../../nara/base/ports.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { WebApi } from "../../nara/web-api/web-api.ts";
-import type { LivingResident } from "./daily-life.ts";
 import type { AskedResident } from "./embedded-naras.ts";
 import type { GuardedResident } from "./heap-guard.ts";
 import { createResidentSharing } from "./resident-sharing.ts";
+import type { Entertainer } from "./troupe.ts";
 
 /** What the server needs from a nara. */
 export interface Resident
   extends MemoryOwner,
     Omit<AskedResident, "runtime">,
-    LivingResident,
+    Entertainer,
     Pick<GuardedResident, "setMemory"> {
   /** Undefined while the web API is off. */
   readonly webApi?: WebApi | undefined;

@@ -27,6 +27,8 @@ import { InTurn } from "../components/in-turn.tsx";
 import { Part } from "../components/part.tsx";
 import { AuraSheet } from "../features/home/aura.tsx";
 import { Home } from "../features/home/home.tsx";
+import { recordMeetings } from "../features/residents/residents.tsx";
+import { dayOf } from "../features/scene/garden.ts";
 import { Announcements } from "./announcements.tsx";
 import { loadLater, preloadViews } from "./load-later.tsx";
 import { NavigationBar } from "./navigation-bar.tsx";
@@ -101,7 +103,7 @@ const routes: RouteDefinition[] = Object.entries(sheets).map(([name, Sheet]) => 
 
 /** The page stays as it is while a sheet lies over it. */
 const PageWithSheet = (props: RouteSectionProps) => {
-  const { client, names, startQueue } = usePage();
+  const { client, names, now, startQueue } = usePage();
   const texts = useTexts("firstScreen");
   const titles = useTexts("titles");
   const view = useView();
@@ -118,6 +120,7 @@ const PageWithSheet = (props: RouteSectionProps) => {
   });
   onMount(() => window.setTimeout(() => startQueue.add("rest", preloadViews), preloadDelayMs));
   followNotifications();
+  recordMeetings(createMemo(() => dayOf(now())));
   let content!: HTMLElement;
   return (
     <>

@@ -45,6 +45,8 @@ interface Named {
   readonly name: string;
   readonly nickname: string;
   readonly kind: NaraKind;
+  /** The name of a character comes from the server, so a namesake cannot make it ambiguous. */
+  readonly character?: NeighbourView["character"];
 }
 
 /** docs/reference/differences.md, Social life */
@@ -83,6 +85,7 @@ export const createNames = (
           name: one.name,
           nickname: one.nickname,
           kind: kindOfNeighbour(one),
+          character: one.character,
         })),
         ...remembered
           .filter(({ name }) => ![me, ...neighbours].some((one) => one.name === name))
@@ -136,6 +139,7 @@ export function withShownNames(
   const shown = (nara: Named): string => {
     const { name, nickname, kind } = nara;
     if (nickname === "" || nickname === name) return plain(nara);
+    if (nara.character !== undefined) return nickname;
     const isAmbiguous = users.get(simplified(nickname)) !== 1 || !isPlain(nickname);
     return isAmbiguous && kind !== "me" ? `${isolated(nickname)} (${name})` : isolated(nickname);
   };

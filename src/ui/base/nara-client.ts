@@ -3,7 +3,7 @@
  * When a message is missing, it says hello again and gets a new snapshot.
  */
 
-import { batch, createSignal, untrack } from "solid-js";
+import { batch, createComputed, createSignal, untrack } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Outcome } from "../../nara/base/outcome.ts";
@@ -39,6 +39,12 @@ export interface NaraConnection {
   reload(): boolean;
 }
 
+/** A carried postcard as its sender wrote it. */
+export interface WrittenPostcard {
+  readonly from: string;
+  readonly message: string;
+}
+
 export interface NaraClient {
   /** The state of the host, without the view. */
   readonly host: () =>
@@ -63,6 +69,8 @@ export interface NaraClient {
   readonly storage: () => StorageState;
   /** See `HostState`. */
   readonly isRestored: () => boolean;
+  /** From now on, the view shows carried postcards with these messages. `translate` is tracked. */
+  translatePostcards(translate: (card: WrittenPostcard) => string): void;
   /** Resolves with the host's answer. A refusal is a sentence for a person. Never rejects. */
   ask<Name extends CommandName>(
     name: Name,
@@ -81,6 +89,7 @@ export const createNaraClient = (
   const [outbox, setOutbox] = createStore<readonly KeptPostcard[]>([]);
   const [clockOffsetMs, setClockOffsetMs] = createSignal(0);
   const [storage, setStorage] = createSignal<StorageState>("working");
+  const [writtenCards, setWrittenCards] = createSignal<readonly WrittenPostcard[]>([]);
   const notRunningYet = (): Error => new Error("no nara has run here yet");
   const [trouble, setTrouble] = createSignal<string | undefined>();
   const openCommands = new Map<number, (result: Outcome<unknown>) => void>();
@@ -113,6 +122,10 @@ export const createNaraClient = (
       const partBefore = name === "neighbours" ? before && shownNeighbours : before?.[name];
       if (name === "neighbours") shownNeighbours = neighboursIn(next);
       const part = name === "neighbours" ? shownNeighbours : next[name];
+      if (name === "postcards")
+        setWrittenCards(
+          next.postcards.carriedCards.map(({ from, message }) => ({ from, message })),
+        );
       const { key } = viewPartOf(name);
       if (isList(part) && isList(partBefore)) showList(name, key, part, partBefore);
       else writeView(name, reconcile(part, { key }));
@@ -187,6 +200,12 @@ export const createNaraClient = (
       if (chosen === undefined) throw notRunningYet();
       return chosen;
     },
+    // A computation runs before effects, so these never see the original message.
+    translatePostcards: (translate) =>
+      createComputed(() => {
+        for (const [index, card] of writtenCards().entries())
+          writeView("postcards", "carriedCards", index, "message", translate(card));
+      }),
     ask<Name extends CommandName>(name: Name, input: CommandInputs[Name]) {
       lastId += 1;
       const id = lastId;

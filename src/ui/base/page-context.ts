@@ -20,6 +20,7 @@ import { type LastLooks, readLastLooks } from "./last-looks.ts";
 import { createNames, type NaraNames } from "./names.ts";
 import { createNaraClient, type NaraClient, type NaraConnection } from "./nara-client.ts";
 import { createPageValues, type PageValues } from "./page-values.ts";
+import { loadResidentLines } from "./resident-lines.ts";
 import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.ts";
 
 export interface PageContext {
@@ -93,11 +94,13 @@ export const createPageContext = (host: NaraConnection, catalogue: Catalogue): P
   const deviceNow = createClock(window);
   const people = rememberedPeople(values);
   const client = createNaraClient(host, catalogue.client, createKnownLooks(values));
+  const names = createNames(client, people);
+  const jokes = loadResidentLines(client, catalogue, names);
   return {
     client,
-    names: createNames(client, people),
+    names,
     rememberedPeople: people,
-    catalogue,
+    catalogue: { ...catalogue, jokes },
     creatures: createCreatures(window, createLandscapeMotion(document)),
     // Only the first visit may wait. Later visits show the stored colours immediately.
     startQueue: createStartQueue(betweenFrames(window, lastLooks === undefined)),

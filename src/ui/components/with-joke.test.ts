@@ -1,8 +1,13 @@
 import { expect, test } from "vitest";
-import { jokes as jokeTexts } from "../../locales/en/scene.ts";
-import { jokes as spanish } from "../../locales/es/scene.ts";
+import * as englishLines from "../../locales/en/resident-lines.ts";
+import * as englishScene from "../../locales/en/scene.ts";
+import * as spanishLines from "../../locales/es/resident-lines.ts";
+import * as spanishScene from "../../locales/es/scene.ts";
 import { jokeKeyOfReason } from "../../nara/events/joke-keys.ts";
 import { withJoke } from "./with-joke.ts";
+
+const jokeTexts = { ...englishScene.jokes, about: englishLines.jokes };
+const spanish = { ...spanishScene.jokes, about: spanishLines.jokes };
 
 test("the topic of a tease becomes a joke, and all other details stay as they are", () => {
   expect(withJoke(jokeTexts, { action: "tease", detail: "soup" })).toBe(jokeTexts.about.soup);

@@ -8,7 +8,7 @@ import { jokeKeyOfIndex } from "../../worker/protocol.ts";
 
 type KeyedJoke = readonly [key: string, joke: string];
 
-export const keyedJokes = ({ about, plain }: Catalogue["jokes"]): readonly KeyedJoke[] => [
+export const keyedJokes = ({ about = {}, plain }: Catalogue["jokes"]): readonly KeyedJoke[] => [
   ...Object.entries(about),
   ...plain.map((joke, at): KeyedJoke => [jokeKeyOfIndex(at), joke]),
 ];

@@ -6,6 +6,7 @@ import { usePage } from "../../base/page-context.ts";
 import { InTurn } from "../../components/in-turn.tsx";
 import { Requests } from "../friends/requests.tsx";
 import { LetterCard } from "../post/letters/unread-letters.tsx";
+import { PresentAtDoor } from "../residents/residents.tsx";
 import { AuraCard } from "./aura.tsx";
 import { createBirthSteps } from "./birth/birth-steps.ts";
 import { CloutCard } from "./clout-card.tsx";
@@ -47,6 +48,7 @@ export const Home = () => {
           <div class="notices">
             <NameQuestion />
             <LetterCard />
+            <PresentAtDoor />
             <PlazaNotice />
             <Show when={client.view.sync.state === "quota"}>
               <p class="notice" role="status">

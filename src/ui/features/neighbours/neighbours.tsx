@@ -135,6 +135,9 @@ const Cards = (props: { readonly neighbours: readonly NeighbourView[] }) => {
             friend={findFriend(view, one.publicKey)}
             isAwake={shownOnline(one, view) === "ONLINE"}
           >
+            <Show when={one.character}>
+              {(character) => <small class="soft">{texts.interests[character()]}</small>}
+            </Show>
             <OnlineStatus online={shownOnline(one, view)} />
             <Show when={findFriend(view, one.publicKey)?.elsewhere}>
               <small class="soft">{texts.elsewhere}</small>

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { jokes as residentJokes } from "../../../locales/en/resident-lines.ts";
 import { jokes as jokeTexts, scene as sceneTexts } from "../../../locales/en/scene.ts";
 import { scene as spanish } from "../../../locales/es/scene.ts";
 import { english } from "../../../nara/base/texts.ts";
@@ -219,7 +220,9 @@ test("a tease from before the first screen opened is played with its joke, not i
   const sample = sampleView(8, nowMs);
   const view = withDelta(sample, sampleNews("social tease", sample, nowMs, true));
   const timeline = view.timeline.slice(-1).map((entry) => ({ ...entry, detail: "soup" }));
-  expect(latestNews({ ...view, timeline }, jokeTexts)[0]?.words).toBe(jokeTexts.about.soup);
+  expect(latestNews({ ...view, timeline }, { ...jokeTexts, about: residentJokes })[0]?.words).toBe(
+    residentJokes.soup,
+  );
 });
 
 test.each(["game won", "game lost", "game drawn"] as const)(

@@ -15,6 +15,7 @@ import { FriendOrNaraName, NamesIn } from "../../../components/nara-name.tsx";
 import { ShareNara } from "../../../components/share-nara.tsx";
 import { shownOnline } from "../../../components/shown-online.ts";
 import { Requests } from "../../friends/requests.tsx";
+import { CharacterSections } from "../../residents/residents.tsx";
 import { OnlineStatus } from "../online-status.tsx";
 import { Deeds } from "./deeds.tsx";
 import { findElsewhere } from "./find-elsewhere.ts";
@@ -34,6 +35,7 @@ export const Profile = (props: { readonly subject: string }) => {
   const { view } = client;
   const texts = useTexts("profile");
   const common = useTexts("common");
+  const { interests } = useTexts("neighbours");
   const friendship = useTexts("friendship");
   let portrait!: HTMLDivElement;
   const name = useNameOf(() => props.subject);
@@ -49,6 +51,13 @@ export const Profile = (props: { readonly subject: string }) => {
   const requests = () => view.friends.requests.filter(({ from }) => from.name === name());
   const kindInWords = (): string => {
     const standing = friend()?.standing;
+    const { character, firstSeenAtMs = 0 } = neighbour() ?? {};
+    if (character !== undefined) {
+      const interest = interests[character];
+      return firstSeenAtMs > 0
+        ? `${interest} · ${texts.livedHere(now() - firstSeenAtMs)}`
+        : interest;
+    }
     if (standing === undefined) return texts.kinds[names.kindOf(name())];
     return standing === "invited" ? friendship.isInvited : friendship.isFriend;
   };
@@ -158,6 +167,9 @@ export const Profile = (props: { readonly subject: string }) => {
                 mayTeaseAtMs={one().ownerMayTeaseAtMs}
                 onReceived={pat}
               />
+            </Show>
+            <Show when={one().character} keyed>
+              {(character) => <CharacterSections character={character} />}
             </Show>
             <Show when={one().keyConflicts > 0}>
               <p class="notice">{texts.impostor}</p>

@@ -1,0 +1,119 @@
+/**
+ * How well the user knows each character, and the presents that this has brought
+ * (docs/explanation/residents.md). Meetings and opened presents are grow-only sets, so all devices
+ * add up, a day counts once, and an absence loses nothing.
+ */
+import * as v from "valibot";
+import { type CharacterId, characterName, characters } from "../../identity/characters.ts";
+import { service } from "../../runtime/service.ts";
+import { command } from "../../runtime/service-api.ts";
+import { collection } from "../../user-data/records.ts";
+import type { UserData } from "../../user-data/user-data.ts";
+
+export interface AcquaintancesView {
+  /** The number of opened presents. */
+  readonly presentCount: number;
+  /** All seven, including those who do not live in this village. */
+  readonly characters: readonly CharacterView[];
+}
+
+export interface CharacterView {
+  readonly id: CharacterId;
+  readonly name: string;
+  /** Counting stops with the last present, which bounds the stored data. */
+  readonly daysMet: number;
+  /** In the order of the story. */
+  readonly presents: readonly PresentView[];
+}
+
+export interface PresentView {
+  readonly part: StoryPart;
+  /** The value of `daysMet` at which it arrives. */
+  readonly dueAtDays: number;
+  readonly state: "not-due" | "waiting" | "opened";
+}
+
+const storyParts = [0, 1, 2] as const;
+export type StoryPart = (typeof storyParts)[number];
+
+/** All values differ, so a user who meets everybody daily gets at most one present a day. */
+const dueAtDays: Readonly<Record<CharacterId, readonly [number, number, number]>> = {
+  pim: [2, 7, 21],
+  oda: [3, 9, 23],
+  bram: [4, 11, 25],
+  fen: [5, 13, 27],
+  ivo: [6, 15, 28],
+  lumi: [8, 17, 29],
+  zuzu: [10, 19, 30],
+};
+
+/** The id is `CHARACTER DAY`. */
+const meetings = collection("meetings", v.literal(true), { isAutomatic: true });
+/** The id is `CHARACTER PART`. */
+const openedPresents = collection("presents", v.literal(true));
+
+/** The number of presents that the user has opened. */
+export const countPresents = (userData: Pick<UserData, "ids">): number =>
+  userData.ids(openedPresents).length;
+
+export const createAcquaintances = () =>
+  service("acquaintances", [], (nara) => {
+    const { userData } = nara;
+    userData.watch(meetings, nara.viewChanged);
+    userData.watch(openedPresents, nara.viewChanged);
+
+    const meetResidents = (day: number, met: readonly CharacterId[]) =>
+      userData.update((transaction) => {
+        for (const id of met) {
+          const { presents } = viewCharacter(userData, id);
+          // With a fixed timestamp, all devices create identical records.
+          if (presents.some(({ state }) => state === "not-due"))
+            transaction.set(meetings, `${id} ${day}`, true, 0);
+        }
+      });
+
+    const openPresent = (id: CharacterId) =>
+      userData.update((transaction) => {
+        const present = viewCharacter(userData, id).presents.find(
+          ({ state }) => state === "waiting",
+        );
+        if (present !== undefined) transaction.set(openedPresents, `${id} ${present.part}`, true);
+      });
+
+    return {
+      views: {
+        acquaintances: (): AcquaintancesView => ({
+          presentCount: countPresents(userData),
+          characters: characters.map((id) => viewCharacter(userData, id)),
+        }),
+      },
+      commands: {
+        /** Records meetings on a day of the user's calendar, counted from 1970. Idempotent. */
+        meetResidents: command({
+          takes: [v.pipe(v.number(), v.integer()), v.array(v.picklist(characters))],
+          sends: false,
+          run: meetResidents,
+        }),
+        /** Opens the first waiting present of a character, if there is one. */
+        openPresent: command({ takes: [v.picklist(characters)], sends: false, run: openPresent }),
+      },
+    };
+  });
+
+function viewCharacter(userData: UserData, id: CharacterId): CharacterView {
+  const daysMet = userData.ids(meetings).filter((meeting) => meeting.startsWith(`${id} `)).length;
+  const stateOf = (part: StoryPart): PresentView["state"] => {
+    if (userData.get(openedPresents, `${id} ${part}`)) return "opened";
+    return daysMet >= dueAtDays[id][part] ? "waiting" : "not-due";
+  };
+  return {
+    id,
+    name: characterName(id),
+    daysMet,
+    presents: storyParts.map((part) => ({
+      part,
+      dueAtDays: dueAtDays[id][part],
+      state: stateOf(part),
+    })),
+  };
+}

@@ -1,0 +1,78 @@
+/**
+ * Loads the residents' jokes and postcards when the nara has met a resident, which is some seconds
+ * before the first of them speaks (docs/explanation/residents.md).
+ */
+import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
+import type { Catalogue } from "../../locales/catalogue.ts";
+import type { Language } from "../../locales/languages.ts";
+import { withTarget } from "../../nara/events/quips.ts";
+import type { CharacterId } from "../../nara/identity/characters.ts";
+import { keepTrying } from "../../shared/keep-trying.ts";
+import type { NaraNames } from "./names.ts";
+import type { NaraClient } from "./nara-client.ts";
+
+type Lines = typeof import("../../locales/en/resident-lines.ts");
+
+/** Residents write their postcards in English, so a translation needs both. */
+export type LinesWithOriginal = readonly [original: Lines, translated: Lines];
+
+const loaders: Readonly<Record<Language, () => Promise<Lines>>> = {
+  en: () => import("../../locales/en/resident-lines.ts"),
+  es: () => import("../../locales/es/resident-lines.ts"),
+};
+
+/**
+ * Also makes the view show the residents' postcards in the page's language, with shown names.
+ *
+ * @returns the catalogue's jokes. Those of the residents appear in them reactively
+ */
+export function loadResidentLines(
+  client: Pick<NaraClient, "host" | "view" | "translatePostcards">,
+  { language, jokes }: Catalogue,
+  { shownName }: Pick<NaraNames, "shownName">,
+): Catalogue["jokes"] {
+  const [lines, setLines] = createSignal<LinesWithOriginal>();
+  const areNeeded = createMemo((wereNeeded) => {
+    const host = client.host();
+    // The villages of websites have no characters.
+    const isAtHome = host.status === "running" && !host.village;
+    return wereNeeded || (isAtHome && client.view.neighbours.length > 0);
+  }, false);
+  createEffect(() => {
+    if (!areNeeded()) return;
+    const download = new AbortController();
+    onCleanup(() => download.abort());
+    const load = () => Promise.all([loaders.en(), loaders[language]()]);
+    void keepTrying(load, download.signal).then(setLines);
+  });
+
+  client.translatePostcards(({ from, message }) => {
+    const character = client.view.neighbours.find(({ name }) => name === from)?.character;
+    const loaded = lines();
+    return character && loaded ? translatePostcard(loaded, character, message, shownName) : message;
+  });
+  return {
+    ...jokes,
+    get about() {
+      return lines()?.[1].jokes;
+    },
+  };
+}
+
+/** A message that this version does not know stays as it is. */
+export function translatePostcard(
+  [original, translated]: LinesWithOriginal,
+  character: CharacterId,
+  message: string,
+  shownName: NaraNames["shownName"],
+): string {
+  for (const occasion of ["welcome", "welcomeBack", "news"] as const) {
+    for (const [index, template] of original.postcards[character][occasion].entries()) {
+      const [before = "", after = ""] = template.split("{}");
+      const name = message.slice(before.length, message.length - after.length);
+      if (withTarget(template, name) === message)
+        return withTarget(translated.postcards[character][occasion][index], shownName(name));
+    }
+  }
+  return message;
+}

@@ -1,0 +1,216 @@
+/** Presents and stories: at the door on Home, on a resident's profile, and in the album. */
+import { createMemo, createSignal, For, Show } from "solid-js";
+import { withTarget } from "../../../nara/events/quips.ts";
+import type { CharacterId } from "../../../nara/identity/characters.ts";
+import type {
+  CharacterView,
+  StoryPart,
+} from "../../../nara/services/acquaintances/acquaintances.ts";
+import { usePage } from "../../base/page-context.ts";
+import { Answer, createAnswer } from "../../components/answer.tsx";
+import { Face } from "../../components/creature/creature.tsx";
+import { PresentPicture } from "./present-pictures.tsx";
+import "./presents.css";
+
+export type StoryTexts = typeof import("../../../locales/en/resident-stories.ts");
+
+interface WithStories {
+  readonly texts: StoryTexts;
+}
+
+interface Present {
+  readonly giver: CharacterView;
+  readonly part: StoryPart;
+}
+
+/** The profile hints at a present that is at most this many meetings away. */
+const soonDays = 3;
+
+/** Shows one present at a time. An opened one stays until the user has thanked its giver. */
+export const Door = (props: WithStories) => {
+  const { view } = usePage().client;
+  const { presents } = props.texts;
+  const [opened, setOpened] = createSignal<Present>();
+  let note: HTMLElement | undefined;
+  const show = (present: Present): void => {
+    setOpened(present);
+    note?.focus();
+  };
+  const dismiss = (): void => {
+    note?.closest("main")?.focus({ preventScroll: true });
+    setOpened(undefined);
+  };
+  return (
+    <Show
+      when={opened()}
+      keyed
+      fallback={<Parcel texts={props.texts} givers={view.acquaintances.characters} onOpen={show} />}
+    >
+      {({ giver, part }) => (
+        <section
+          class="present-card unwrapped"
+          aria-label={presents.from(giver.name)}
+          tabindex="-1"
+          ref={note}
+        >
+          <PresentPicture character={giver.id} part={part} />
+          <h2>{props.texts.stories[giver.id][part].present}</h2>
+          <Note texts={props.texts} giver={giver} part={part} />
+          <button type="button" class="primary" onClick={dismiss}>
+            {presents.thank(giver.name)}
+          </button>
+          <p class="help">{presents.inAlbum}</p>
+        </section>
+      )}
+    </Show>
+  );
+};
+
+export const CharacterStory = (props: WithStories & { readonly character: CharacterId }) => {
+  const { view } = usePage().client;
+  const { presents, stories } = props.texts;
+  let heading: HTMLHeadingElement | undefined;
+  return (
+    <Show when={view.acquaintances.characters.find(({ id }) => id === props.character)}>
+      {(giver) => (
+        <>
+          <Closeness texts={props.texts} character={giver()} />
+          <Parcel texts={props.texts} givers={[giver()]} onOpen={() => heading?.focus()} />
+          <Show when={giver().presents.some(({ state }) => state === "opened")}>
+            <section class="resident-story" aria-label={presents.from(giver().name)}>
+              <h3 tabindex="-1" ref={heading}>
+                {presents.from(giver().name)}
+              </h3>
+              <ul>
+                <For each={giver().presents.filter(({ state }) => state === "opened")}>
+                  {({ part }) => (
+                    <li class="present-card">
+                      <PresentPicture character={giver().id} part={part} />
+                      <div>
+                        <Note texts={props.texts} giver={giver()} part={part} />
+                        <p class="help">{stories[giver().id][part].present}</p>
+                      </div>
+                    </li>
+                  )}
+                </For>
+              </ul>
+            </section>
+          </Show>
+        </>
+      )}
+    </Show>
+  );
+};
+
+/** Has three slots for each character that the user has met, wherever it lives now. */
+export const PresentSlots = (props: WithStories) => {
+  const { view } = usePage().client;
+  const { presents, stories } = props.texts;
+  const slots = createMemo(() =>
+    view.acquaintances.characters
+      .filter(({ daysMet }) => daysMet > 0)
+      .flatMap((giver) => giver.presents.map((present) => ({ giver, ...present })))
+      .sort((first, second) => first.dueAtDays - second.dueAtDays),
+  );
+  const openedCount = () => slots().filter(({ state }) => state === "opened").length;
+  return (
+    <Show when={slots().length > 0}>
+      <section class="album-section">
+        <h3>
+          {presents.title} <small>{presents.count(openedCount(), slots().length)}</small>
+        </h3>
+        <ul class="slots">
+          <For each={slots()}>
+            {({ giver, part, state }) => (
+              <Show
+                when={state === "opened"}
+                fallback={<li class="slot empty-slot">{presents.hint(giver.name)}</li>}
+              >
+                <li class="slot present-slot">
+                  <PresentPicture character={giver.id} part={part} />
+                  <span>{stories[giver.id][part].present}</span>
+                  <span class="hidden">{presents.hint(giver.name)}</span>
+                </li>
+              </Show>
+            )}
+          </For>
+        </ul>
+      </section>
+    </Show>
+  );
+};
+
+interface ParcelProps extends WithStories {
+  readonly givers: readonly CharacterView[];
+  readonly onOpen: (present: Present) => void;
+}
+
+/** The waiting present that was due first, still wrapped. */
+const Parcel = (props: ParcelProps) => {
+  const { client } = usePage();
+  const { presents, stories } = props.texts;
+  const answer = createAnswer();
+  const waiting = () =>
+    props.givers
+      .flatMap((giver) => giver.presents.map((present) => ({ giver, ...present })))
+      .filter(({ state }) => state === "waiting")
+      .sort((first, second) => first.dueAtDays - second.dueAtDays)[0];
+  const residentName = (id: CharacterId): string =>
+    client.view.neighbours.find(({ character }) => character === id)?.name ?? "";
+  const open = async (present: Present): Promise<void> => {
+    if (answer.busy()) return;
+    const saved = await answer.waitFor(client.ask("openPresent", [present.giver.id]));
+    if (saved.ok) props.onOpen(present);
+  };
+  return (
+    <Show when={waiting()}>
+      {(present) => (
+        <div class="present-card parcel">
+          <Face name={residentName(present().giver.id)} size={44} />
+          <div>
+            <p>{presents.atDoor(<b translate="no">{present().giver.name}</b>)}</p>
+            <p class="help">{stories[present().giver.id][present().part].teaser}</p>
+            <Show when={answer.refused()}>
+              <Answer answer={answer} />
+            </Show>
+          </div>
+          <button type="button" class="primary" onClick={() => open(present())}>
+            {presents.open}
+          </button>
+        </div>
+      )}
+    </Show>
+  );
+};
+
+const Note = (props: WithStories & Present) => {
+  const { client, names } = usePage();
+  const template = () => props.texts.stories[props.giver.id][props.part].note;
+  return <p class="present-note">{withTarget(template(), names.shownName(client.view.me.name))}</p>;
+};
+
+/** The level of the acquaintance, and the progress towards the next present. */
+const Closeness = (props: WithStories & { readonly character: CharacterView }) => {
+  const { acquaintance: texts } = props.texts;
+  const days = () => props.character.daysMet;
+  const next = () => props.character.presents.find(({ state }) => state === "not-due");
+  const level = (): keyof typeof texts.levels => {
+    if (next() === undefined) return "old";
+    if (days() >= 7) return "close";
+    return days() >= 2 ? "nodding" : "new";
+  };
+  const outlook = (): string => {
+    const { name, presents } = props.character;
+    if (presents.every(({ state }) => state === "opened")) return texts.complete(name);
+    const isSoon = (next()?.dueAtDays ?? 0) - days() <= soonDays;
+    const hint = isSoon ? texts.soon(name) : texts.later(name);
+    return days() === 0 ? hint : `${texts.daysMet(days())} ${hint}`;
+  };
+  return (
+    <div class="present-card closeness">
+      <h3>{texts.levels[level()]}</h3>
+      <progress aria-hidden="true" value={days()} max={next()?.dueAtDays ?? days()} />
+      <p class="help">{outlook()}</p>
+    </div>
+  );
+};

@@ -1,0 +1,89 @@
+/** A village whose residents entertain their visitors, as on a server, under virtual time. */
+import { msOf } from "../../src/nara/base/nanoseconds.ts";
+import { encodeBase64 } from "../../src/nara/codec/base64.ts";
+import { unknownHost } from "../../src/nara/identity/host.ts";
+import type { Nara } from "../../src/nara/nara.ts";
+import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
+import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { startDailyLife } from "../../src/server/residents/daily-life.ts";
+import { createTroupe, type TroupeDeps } from "../../src/server/residents/troupe.ts";
+import { createWelcome } from "../../src/server/residents/welcome.ts";
+import { createNetwork, seedOf } from "./network.ts";
+
+/** Something that a resident has done. */
+export interface ResidentAction {
+  readonly atMs: number;
+  readonly actor: string;
+  readonly type: "wave" | "tease" | "postcard" | "stamp";
+  /** The name of a nara, the message of a postcard, or the id of the answered one. */
+  readonly subject: string;
+  /** The reason of a tease. */
+  readonly topic: unknown;
+}
+
+interface LivelyVillageOptions extends Partial<Pick<TroupeDeps, "isQuiet" | "usesServer">> {
+  readonly residentCount?: number;
+}
+
+const browser = { ...unknownHost, badges: { ...unknownHost.badges, browser: true } };
+
+export async function openLivelyVillage(options: LivelyVillageOptions = {}) {
+  const { residentCount = 3, ...deps } = options;
+  const network = createNetwork({ meshLatencyMs: 5, crypto: createSimulatedCrypto() });
+  const { clock } = network;
+  const guides = Array.from({ length: residentCount }, (_, index) => ({
+    name: `resident-${index}`,
+    publicKey: encodeBase64(
+      network.crypto.keyPair(seedOf(`resident-${index} of the seed`)).publicKey,
+    ),
+  }));
+  let addressCount = 0;
+  const join = (name: string, extra: Parameters<typeof network.join>[1] = {}): Nara =>
+    network.join(name, { meshIp: `100.64.0.${++addressCount}`, guides, ...extra });
+
+  const actions: ResidentAction[] = [];
+  const residents = guides.map(({ name: actor }) => {
+    const nara = join(actor);
+    const record =
+      <Rest extends unknown[], Result extends { ok: boolean }>(
+        type: ResidentAction["type"],
+        act: (subject: string, ...rest: Rest) => Promise<Result>,
+      ) =>
+      async (subject: string, ...rest: Rest): Promise<Result> => {
+        const result = await act(subject, ...rest);
+        const atMs = msOf(clock.nowNs());
+        if (result.ok) actions.push({ atMs, actor, type, subject, topic: rest[0] });
+        return result;
+      };
+    return {
+      ...nara,
+      wave: record("wave", nara.wave),
+      tease: record("tease", nara.tease),
+      sendPostcard: record("postcard", nara.sendPostcard),
+      answerPostcard: record("stamp", nara.answerPostcard),
+    };
+  });
+  const troupe = createTroupe({
+    clock,
+    random: createSeededRandom(1),
+    roster: guides,
+    residents: () => residents,
+    isQuiet: () => false,
+    ...deps,
+  });
+  const welcome = createWelcome(troupe);
+  for (const resident of residents) welcome.add(resident);
+  const stopDailyLife = startDailyLife(troupe, welcome);
+  await clock.pass({ seconds: 30 });
+  return {
+    clock,
+    errors: network.errors,
+    residents,
+    actions,
+    /** Starts a nara that does not live in a browser. */
+    join,
+    openPage: (name: string): Nara => join(name, { host: browser }),
+    stopDailyLife,
+    stopWelcome: welcome.stop,
+  };
+}
