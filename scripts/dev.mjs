@@ -2,7 +2,7 @@
  * `npm run dev`: serves the page with hot reload, and starts a server with a plaza and residents.
  * The server gets the options. The residents have new souls at each start. Restart after changes
  * outside src/ui, because only the page is reloaded. `/scenes` plays everything
- * that can happen on the first screen.
+ * that can happen on the first screen, and `/dreams` shows all dreams.
  */
 import { spawn } from "node:child_process";
 import { createServer } from "vite";
@@ -14,18 +14,18 @@ const server = spawn(process.execPath, ["dist/server/main.js", ...options], {
 const target = await addressOf(server.stdout);
 
 /** @type {import("vite").Plugin} */
-const scenesPage = {
-  name: "scenes page",
+const developmentPages = {
+  name: "development pages",
   configureServer: ({ middlewares }) => {
     middlewares.use((request, _response, next) => {
-      request.url = request.url?.replace(/^\/scenes(?=$|\?)/, "/src/ui/testing/scenes.html");
+      request.url = request.url?.replace(/^\/(scenes|dreams)(?=$|\?)/, "/src/ui/testing/$1.html");
       next();
     });
   },
 };
 
 const page = await createServer({
-  plugins: [scenesPage],
+  plugins: [developmentPages],
   // The proxy does not change `Host` and `Origin`, so that the server can refuse other websites.
   server: {
     proxy: {

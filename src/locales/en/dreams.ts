@@ -22,7 +22,7 @@ export const places: Readonly<Record<Place, PlaceTexts>> = {
     ],
     together: [
       (name) => `we fished for stars. I caught ${name}`,
-      (name) => `${name} was under the legal size. I didn't tell anyone`,
+      (name) => `${name} was the catch of the day, and took it well`,
     ],
   },
   "tea-sea": {
@@ -77,7 +77,7 @@ export const places: Readonly<Record<Place, PlaceTexts>> = {
     title: "The flying library",
     alone: [
       "the books were flying south. I was only on chapter two",
-      "the worm had already finished it. literally",
+      "the worm recommended it. especially the corners",
     ],
     together: [
       (name) => `${name} told me the ending. the book left`,
@@ -137,7 +137,7 @@ export const places: Readonly<Record<Place, PlaceTexts>> = {
   },
   "mushroom-forest": {
     title: "The mushroom forest",
-    alone: ["I bounced on a roof. somebody was in", "I only sat down for a minute. it grew"],
+    alone: ["I bounced on a roof. somebody was in", "the whole street came up overnight"],
     together: [
       (name) => `${name} knocked. the mushroom said it was out`,
       (name) => `${name} said that one was edible. it was a house`,

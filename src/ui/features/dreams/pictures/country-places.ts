@@ -26,6 +26,7 @@ import {
 import {
   bird,
   cloud,
+  creatureShadow,
   distantBird,
   face,
   fish,
@@ -36,6 +37,7 @@ import {
   snore,
   sparkle,
   starlight,
+  tent,
   tree,
   waves,
 } from "./props.ts";
@@ -73,7 +75,7 @@ export const snailRace: DreamPicture = (stage) => {
       box(ink, 1 + (index % 2) * 12 + ((index >> 1) % 2) * 6, (index >> 1) * 6, 6, 6),
     ),
     outlined(box("none", 1, 0, 24, 18)),
-    at({ x: 2, y: -1, size: 0.8 }, bird(blue)),
+    at({ x: 2, y: -1, size: 0.9 }, bird(blue, true)),
     at({ x: 10, y: -24, size: 0.6 }, snore("#6c8cc8")),
   );
   return [
@@ -200,12 +202,8 @@ export const mountain: DreamPicture = (stage) => {
     at({ x: 254, y: 56, size: 2 }, snore("#8878c8")),
   ];
   const ladder = at(
-    { x: 92, y: 216, turn: 22 },
-    tube(
-      wood,
-      2,
-      `M-7 0v-92M7 0v-92${"M-7-10h14m-14-14h14m-14-14h14m-14-14h14m-14-14h14m-14-14h14"}`,
-    ),
+    { x: 84, y: 216, turn: 24 },
+    tube(wood, 2, `M-7 0v-92M7 0v-92M7 4${"m-14-14h14".repeat(6)}`),
   );
   return [
     stage.backdrop("#ffb09c", "#ffe9b8"),
@@ -213,17 +211,19 @@ export const mountain: DreamPicture = (stage) => {
     disc("#fff6d0", 52, 62, 26),
     shape("#f4b8a8", "M0 170l36-46l34 34l30-20l60 70H0z"),
     at({ x: 96, y: 34 }, distantBird("#c87c7c")),
-    stage.companion({ x: 200, y: 208, size: 2.45, mood: "asleep", hat: summit }) ?? peak,
-    at({ x: 298, y: 132, size: 0.7 }, cloud(white)),
-    hills("#9ed9b0", 198, 16),
+    hills("#c4e0b4", 184, 8),
+    stage.companion({ x: 198, y: 206, size: 2.2, mood: "asleep", hat: summit }) ?? peak,
+    at({ x: 298, y: 146, size: 0.7 }, cloud(white)),
+    at({ x: 122, y: 104, size: 0.62 }, cloud(white)),
+    hills("#9ed9b0", 196, 10),
     [268, 290, 308].map((x, index) =>
       at({ x, y: 214, size: cycle([0.6, 0.85], index) }, pine("#4fa888")),
     ),
     hills("#7cc79a", 220, -10),
     ladder,
-    stage.dreamer({ x: 101, y: 180, size: 0.48, turn: 16, mood: "awake" }),
-    outlined(shape(gold, "M10 222l20-30l22 30z"), shape(ink, "M25 222l5-15l6 15z")),
-    stage.extra({ x: 68, y: 226, size: 0.36, mood: "startled" }),
+    stage.dreamer({ x: 95, y: 190, size: 0.48, turn: 16, mood: "awake" }),
+    at({ x: 26, y: 220 }, tent(gold)),
+    stage.extra({ x: 62, y: 230, size: 0.36, mood: "startled" }),
     scatter([120, 226, 200, 12], [5, 1], () => flower(white)),
   ];
 };
@@ -232,11 +232,11 @@ export const desertDoor: DreamPicture = (stage) => {
   const doorway = "M142 196V92a35 35 0 0 1 70 0v104z";
   const seaAtNight = [
     box("#28307c", 140, 50, 76, 150),
-    scatter([144, 62, 66, 70], [3, 3], () => at({ x: 0, y: 0, size: 0.7 }, sparkle(starlight))),
+    scatter([144, 70, 36, 60], [2, 2], () => at({ x: 0, y: 0, size: 0.7 }, sparkle(starlight))),
     shape(starlight, "M188 74a12 12 0 1 0 13 17a11 11 0 0 1-13-17z"),
     waves("#3878c0", 148, 10, 8),
     waves("#48a0dc", 166, 34, 8),
-    stage.companion({ x: 177, y: 186, size: 0.6, turn: -5, mood: "awake" }) ??
+    stage.companion({ x: 177, y: 184, size: 0.6, turn: -5, mood: "awake" }) ??
       at({ x: 178, y: 132, size: 1.1, turn: 30 }, fish(pink)),
     waves("#68c8ec", 184, 20, 7),
   ];
@@ -249,6 +249,11 @@ export const desertDoor: DreamPicture = (stage) => {
       disc(gold, 249, 138, 3.6),
     ),
   ];
+  const sunHat = outlined(
+    shape(cream, "M-15 6q0-19 15-19t15 19z"),
+    box(red, -15, 0, 30, 6),
+    shape(cream, "M-31 7q31-6 62 0q-31 11-62 0z"),
+  );
   const flood = [
     shape("#68c8ec", "M142 194h70q-2 12 18 18t-8 16q-30 0-46 6t-46-4q-14-8 4-16t8-20z"),
     line(white, 1.6, "M154 200q8 3 16 0M184 204q8 3 16 0M140 222q8 3 16 0"),
@@ -270,19 +275,16 @@ export const desertDoor: DreamPicture = (stage) => {
     at({ x: 290, y: 200, size: 0.95 }, cactus),
     door,
     flood,
-    shadow(92, 213, 24),
-    stage.extra({ x: 32, y: 200, size: 0.44, turn: -6, mood: "stirring" }),
+
+    stage.extra({ x: 32, y: 204, size: 0.44, mood: "stirring", behind: creatureShadow }),
     stage.dreamer({
       x: 92,
       y: 212,
       size: 0.76,
       turn: 5,
       mood: "startled",
-      hat: outlined(
-        shape(cream, "M-15 3q0-19 15-19t15 19z"),
-        shape(red, "M-15-3h30v6h-30z"),
-        shape(cream, "M-31 4q31-6 62 0q-31 11-62 0z"),
-      ),
+      hat: sunHat,
+      behind: creatureShadow,
     }),
   ];
 };

@@ -29,6 +29,7 @@ import {
   bird,
   cloud,
   cottage,
+  creatureShadow,
   flower,
   hills,
   nightcap,
@@ -56,14 +57,12 @@ export const pancakeBed: DreamPicture = (stage) => {
     outlined(box("#fadc9c", 56 + shift, y, 190, 17, 8.5)),
     line("#e8b064", 3, `M${66 + shift} ${y + 4}h170`),
   ];
+  const duvetOutline =
+    "M50 164q0-34 40-36q60-8 122 0q40 2 40 36q-4 12-22 6q-80 12-158 0q-18 6-22-6z";
   const duvet = [
-    outlined(
-      shape(
-        "#fadc9c",
-        "M50 164q0-34 40-36q60-8 122 0q40 2 40 36q-4 12-22 6q-80 12-158 0q-18 6-22-6z",
-      ),
-      shape("#eeb060", "M54 156q4-26 36-28q60-8 122 0q32 2 36 28q-96 18-194 0z"),
-    ),
+    shape("#fadc9c", duvetOutline),
+    shape("#eeb060", "M53 154q6-24 37-26q60-8 122 0q33 2 37 26q-96 20-196 0z"),
+    outlined(shape("none", duvetOutline)),
     shape(
       "#c0702c",
       "M100 138q50-12 104 0q18 6 4 14v30a5 5 0 0 1-10 0v-20q-6-8-12 0v8a5 5 0 0 1-10 0q0-12-26-11t-26 6v26a5 5 0 0 1-10 0v-30q0-6-12-8t-2-15z",
@@ -92,7 +91,8 @@ export const pancakeBed: DreamPicture = (stage) => {
       repeat(8, (index) => box(white, index * 42, 186, 21, 54)),
     ),
     faded(0.4, box(white, 0, 198, 320, 13), box(white, 0, 224, 320, 13)),
-    at({ x: 34, y: 206, turn: -4 }, fork),
+    shadow(22, 201, 10),
+    at({ x: 22, y: 200, turn: 3 }, fork),
     outlined(oval(white, 152, 211, 126, 18)),
     line("#d4dcf0", 1.6, "M44 211a108 12 0 0 0 216 0"),
     outlined(shape("#e8a85c", "M70 150V92q0-30 30-30h92q30 0 30 30v58z")),
@@ -100,10 +100,10 @@ export const pancakeBed: DreamPicture = (stage) => {
       box("#cc8840", 82 + (index % 6) * 22, 74 + Math.floor(index / 6) * 22, 17, 17, 5),
     ),
     outlined(box(white, 76, 104, 70, 34, 14), box(white, 150, 104, 68, 34, 14)),
-    stage.companion({ x: 188, y: 133, size: 0.68, turn: 7, mood: "stirring" }),
+    stage.companion({ x: 188, y: 129, size: 0.68, turn: 7, mood: "stirring" }),
     stage.dreamer({
       x: sleeperX,
-      y: 134,
+      y: 128,
       size: 0.8,
       turn: -4,
       mood: "asleep",
@@ -111,7 +111,7 @@ export const pancakeBed: DreamPicture = (stage) => {
     }),
     [pancake(196, 2), pancake(182, -3), pancake(168, 2)],
     duvet,
-    stage.extra({ x: 282, y: 222, size: 0.5, turn: -6, mood: "happy" }),
+    stage.extra({ x: 282, y: 222, size: 0.5, mood: "happy", behind: creatureShadow }),
     [
       at({ x: 52, y: 213 }, blueberry),
       at({ x: 67, y: 218, turn: 50 }, blueberry),
@@ -175,17 +175,17 @@ export const library: DreamPicture = (stage) => {
     oval("#b85c5c", 150, 222, 132, 15),
     line("#e8a878", 1.4, "M30 222a120 11 0 1 0 0-.1", "4 5"),
     stage.glow("#ffdc94", 128, 112, 128),
-    line(ink, 2, "M128 0v22"),
+    line(gold, 1.6, "M128 0v22"),
     outlined(disc(starlight, 128, 42, 7), shape("#58b894", "M104 42q2-22 24-22t24 22z")),
     [red, "#4fbcae", gold, lilac, blue].map((cover, index) =>
       closedBook(128 + cycle([0, 5, -5, 3, -1], index), 224 - index * 16, 104 - index * 6, cover),
     ),
-    stage.dreamer({ x: 126, y: 144, size: 0.8, mood: "awake" }),
-    at({ x: 130, y: 140, size: 0.85, turn: 4 }, openBook(red)),
+    stage.dreamer({ x: 126, y: 143, size: 0.8, mood: "awake" }),
+    at({ x: 128, y: 146, size: 0.85, turn: 4 }, openBook(red)),
     closedBook(230, 226, 68, pink),
     closedBook(227, 210, 60, mint),
     stage.companion({ x: 227, y: 194, size: 0.6, turn: -6, mood: "laughing" }),
-    at({ x: stage.hasCompanion ? 288 : 232, y: stage.hasCompanion ? 226 : 190 }, bookworm),
+    at(stage.hasCompanion ? { x: 290, y: 226 } : { x: 232, y: 190 }, bookworm),
     stage.extra({
       x: 40,
       y: 224,
@@ -203,9 +203,9 @@ export const library: DreamPicture = (stage) => {
 export const snowGlobe: DreamPicture = (stage) => {
   const fur = "#f4a860";
   const cat = at(
-    { x: 238, y: 96, turn: -10 },
+    { x: 248, y: 104, turn: -10 },
     outlined(
-      shape(fur, "M-60 40q-16 50-14 90h160q4-50-26-90z"),
+      shape(fur, "M-56 30q-20 40-24 90h160q4-50-22-90z"),
       symmetric(shape(fur, "M20-52l38-30q12 26 6 58z"), shape(pink, "M36-52l18-16q5 14 3 30z")),
       oval(fur, 0, 0, 74, 60),
     ),
@@ -219,11 +219,10 @@ export const snowGlobe: DreamPicture = (stage) => {
     outlined(shape(pink, "M-6 16H6L0 23z")),
     symmetric(line(ink, 1.5, "M0 23q2 11 12 7"), line(cream, 1.4, "M32 24l48-2M32 31l44 10")),
   );
-  const paw = at(
-    { x: 206, y: 192, turn: -8 },
-    outlined(box(fur, -12, -16, 70, 32, 16), shape(cream, "M10-16H4a16 16 0 0 0 0 32h6z")),
-    line(ink, 1.4, "M-11-5h9M-11 5h9"),
-  );
+  const paw = [
+    outlined(shape(cream, "M-21 8C-26-22 26-22 21 8Q0 13-21 8z")),
+    line(ink, 1.4, "M-7 1v9M7 1v9"),
+  ];
   const woollyHat = outlined(
     shape(red, "M-18 5c0-24 36-24 36 0z"),
     shape(cream, "M-20 3q20-6 40 0l1 7q-21-6-42 0z"),
@@ -242,7 +241,7 @@ export const snowGlobe: DreamPicture = (stage) => {
     at({ x: 178, y: 150, size: 1.2 }, pine("#4f9c9c")),
     oval("#e0ecff", 130, 172, 100, 34),
     stage.extra({ x: 130, y: 72, size: 0.36, turn: 150, anchor: "middle", mood: "laughing" }),
-    at({ x: 134, y: 140, size: 0.9 }, cottage("#e88a7c", white, gold)),
+    at({ x: 124, y: 138, size: 0.8 }, cottage("#e88a7c", "#6c78b8", gold)),
     oval(white, 110, 186, 100, 26),
     stage.dreamer({ x: 94, y: 172, size: 0.64, mood: "happy", hat: woollyHat }),
     stage.companion({ x: 149, y: 174, size: 0.52, turn: -5, mood: "startled" }) ??
@@ -258,7 +257,7 @@ export const snowGlobe: DreamPicture = (stage) => {
     cat,
     box("#b87c58", 0, 200, 320, 40),
     line("#a46848", 1.6, "M0 214h50M220 222h80M14 230h30M250 232h70"),
-    paw,
+    [222, 290].map((x) => at({ x, y: 200 }, paw)),
     shadow(118, 227, 72),
     stage.clip(disc(white, 118, 116, 80), winter),
     outlined(
@@ -272,6 +271,11 @@ export const snowGlobe: DreamPicture = (stage) => {
 };
 
 export const upsideDownHouse: DreamPicture = (stage) => {
+  const topHat = outlined(
+    shape("#6d5a9c", "M-14 2l-3-28h34L14 2z"),
+    box(red, -15, -7, 30, 7),
+    box("#6d5a9c", -26, 0, 52, 6, 3),
+  );
   // The room is drawn the right way up, with the middle of its floor at (0, 0).
   const room = [
     outlined(box("#fae0b8", -88, -104, 176, 110), box("#fff6dc", -80, -100, 160, 100)),
@@ -281,18 +285,26 @@ export const upsideDownHouse: DreamPicture = (stage) => {
     ),
     outlined(
       box(wood, -92, 0, 184, 9, 3),
-      box(blue, 42, -92, 28, 28, 3),
-      box(gold, -68, -92, 24, 20, 2),
+      box(blue, 46, -94, 26, 26, 3),
+      box(gold, -36, -94, 24, 20, 2),
     ),
-    line(cream, 2, "M56-91v26M43-78h26"),
-    at({ x: -56, y: -82, size: 1.1 }, flower(red)),
+    line(cream, 2, "M59-92v22M48-81h22"),
+    at({ x: -24, y: -84, size: 1.1 }, flower(red)),
     tube(wood, 3, "M0-26V-2M-9-2H9"),
     outlined(box(red, -22, -32, 44, 7, 3)),
     tube(mint, 2, "M-8-44q-9-2-7 5q1 3 6 3M8-38q6-1 8-10"),
     outlined(disc(mint, 0, -52, 2), oval(mint, 0, -41, 10, 9)),
     line("#c98747", 3, "M17-51q3-14 2-34"),
-    outlined(shape(white, "M10-99h18q0 13-9 13t-9-13z")),
-    stage.dreamer({ x: -50, y: 0, size: 0.66, mood: "happy" }),
+    tube(white, 1.6, "M28-88q8 0 6-5t-8-2"),
+    outlined(shape(white, "M9-85h20q0-14-10-14T9-85z")),
+    line(blue, 2, "M12-89h14"),
+    stage.dreamer({
+      x: -50,
+      y: 0,
+      size: 0.62,
+      mood: "awake",
+      hat: topHat,
+    }),
     stage.companion({ x: 52, y: 0, size: 0.54, mood: "startled" }) ?? [
       outlined(shape("#e88a64", "M42-16h20L59 0H45z")),
       line("#58b074", 2.4, "M52-17v-18M52-22l-8-7M52-24l8-6"),
@@ -326,19 +338,19 @@ export const upsideDownHouse: DreamPicture = (stage) => {
       tree("#58b880", "#9a6b4a"),
       line("#9a6b4a", 2, "M0 0l-7 7M0 0l1 9M0 0l8 6"),
     ),
-    shadow(154, 215, 50),
+    shadow(154, 219, 50),
     [
-      disc(white, 92, 208, 5),
-      disc(white, 78, 214, 7),
-      at({ x: 46, y: 222, size: 0.55 }, cloud(white)),
+      disc(white, 94, 216, 4),
+      disc(white, 81, 221, 6),
+      at({ x: 48, y: 224, size: 0.55 }, cloud(white)),
     ],
     at(
-      { x: 164, y: 42, turn: 183 },
+      { x: 164, y: 46, turn: 183 },
       room,
       roof,
       at({ x: 50, y: 9, turn: 180 }, bird(gold)),
-      stage.extra({ x: -50, y: 9, size: 0.36, turn: 180, mood: "awake" }),
+      stage.extra({ x: -50, y: 9, size: 0.33, turn: 180, mood: "awake" }),
     ),
-    scatter([110, 220, 210, 18], [5, 1], (index) => flower(cycle([white, pink], index))),
+    scatter([120, 226, 200, 12], [5, 1], (index) => flower(cycle([white, pink], index))),
   ];
 };

@@ -27,21 +27,16 @@ import {
   wood,
 } from "./kit.ts";
 import {
-  bow,
   cloud,
   cloudBank,
   cottage,
   face,
   grass,
   hills,
-  musicNote,
   nightcap,
-  pine,
   sailorHat,
-  shadow,
-  sparkle,
+  star,
   starfield,
-  starlight,
   waves,
 } from "./props.ts";
 import type { DreamPicture } from "./stage.ts";
@@ -54,7 +49,7 @@ export const moonFishing: DreamPicture = (stage) => {
     disc("#f5d47e", 164, 162, 4.5),
     at({ x: 104, y: 140, turn: 38 }, face("closed", 10)),
   ];
-  const rod = [line("#e9b583", 3.2, "M156 122Q200 50 262 52"), line(cream, 1, "M262 52v84")];
+  const rod = [line("#e9b583", 3.2, "M156 122Q200 50 262 52"), line(cream, 1.4, "M262 52v86")];
   const boot = at(
     { x: 262, y: 134, turn: -20 },
     outlined(
@@ -63,102 +58,29 @@ export const moonFishing: DreamPicture = (stage) => {
       box(cream, -16, 34, 38, 5, 2),
     ),
   );
-  const bucket = [
-    line(cream, 1, "M196 138v20"),
-    line(blue, 1.4, "M187 172q9-28 18 0"),
-    at({ x: 193, y: 168, size: 1.5, turn: -15 }, sparkle(gold)),
-    at({ x: 200, y: 169, size: 1.2, turn: 20 }, sparkle(starlight)),
-    outlined(shape(blue, "M185 171h22l-3 17h-16z")),
-  ];
+  const bucket = at(
+    { x: 198, y: 137 },
+    line(cream, 1.2, "M0 0v8M-13 30L0 8l13 22"),
+    at({ x: 0, y: 25, size: 0.95, turn: 14 }, star(gold), symmetric(disc(ink, 2.2, -1, 0.9))),
+    outlined(shape(blue, "M-14 29h28l-4 19h-20z")),
+    line(white, 1.6, "M-10 35h20"),
+  );
   return [
     stage.backdrop("#1d1850", "#5b3f94"),
     starfield(190),
-    faded(0.07, disc(starlight, 132, 106, 102)),
-    faded(0.08, disc(starlight, 132, 106, 82)),
+    faded(0.12, disc(lilac, 132, 106, 104)),
+    faded(0.14, disc(lilac, 132, 106, 84)),
     rod,
-    stage.dreamer({ x: 151, y: 146, size: 0.76, turn: 4, mood: "happy" }),
+    stage.dreamer({ x: 152, y: 151, size: 0.76, turn: 4, mood: "happy" }),
     bucket,
     moon,
-    cloudBank("#8468c4", 192, 20),
+    cloudBank("#8468c4", 198, 20),
     stage.companion({ x: 262, y: 134, size: 0.6, turn: 10, anchor: "head", mood: "startled" }) ??
       boot,
-    stage.extra({ x: 46, y: 210, size: 0.48, mood: "asleep" }),
-    cloudBank("#b49aea", 214),
+    stage.extra({ x: 46, y: 214, size: 0.48, mood: "asleep" }),
+    cloudBank("#b49aea", 218),
   ];
 };
-
-export const mothBall: DreamPicture = (stage) => {
-  const tiles = repeat(64, (index) =>
-    box(
-      cycle(["#fff8d8", "#ffe9a8", "#fffdf2", "#f7dc94", "#fff3c4"], index * 7 + (index >> 4)),
-      116 + (index % 8) * 11,
-      18 + (index >> 3) * 11,
-      10,
-      10,
-      1,
-    ),
-  );
-  const mirrorMoon = [
-    stage.glow(starlight, 160, 62, 92),
-    line(starlight, 1.4, "M160 0v22"),
-    disc("#e8c878", 160, 62, 41),
-    stage.clip(disc(white, 160, 62, 40), tiles),
-    at({ x: 134, y: 38, size: 2.4 }, sparkle(white)),
-    at({ x: 194, y: 84, size: 1.6 }, sparkle(white)),
-  ];
-  const beams = faded(
-    0.09,
-    shape(starlight, "M160 62L70 240h180zM160 62L0 150v50zM160 62l160 88v50z"),
-  );
-  const danceFloor = [
-    outlined(
-      shape("#8a5f52", "M72 200q2 26-14 44h204q-16-18-14-44z"),
-      oval("#f0cf9e", 160, 200, 88, 19),
-    ),
-    line("#d9ac78", 1.3, "M92 200a68 13 0 1 0 0-.1M116 200a44 8 0 1 0 0-.1"),
-    line("#6d4848", 1.6, "M92 220l-3 18M126 226v12M190 226l1 14M226 221l4 16"),
-  ];
-  return [
-    stage.backdrop("#10283f", "#1f6168"),
-    starfield(130),
-    repeat(9, (index) =>
-      at({ x: index * 41, y: 216, size: cycle([2.3, 1.6, 1.9], index) }, pine("#17495a")),
-    ),
-    hills("#113a48", 212, 14),
-    beams,
-    mirrorMoon,
-    danceFloor,
-    shadow(130, 203, 22),
-    shadow(196, 203, 18),
-    stage.dreamer({ x: 132, y: 198, size: 0.78, turn: -12, mood: "laughing" }),
-    stage.companion({ x: 194, y: 199, size: 0.64, turn: 13, mood: "happy" }) ??
-      at({ x: 198, y: 168, size: 1.1, turn: 14 }, moth(mint)),
-    at({ x: 58, y: 84, size: 1.3, turn: -18 }, moth(pink)),
-    at({ x: 248, y: 46, size: 0.8, turn: -24 }, moth(gold)),
-    at({ x: 272, y: 122, size: 1.1, turn: 16 }, moth(lilac)),
-    at({ x: 84, y: 26, size: 0.5, turn: 30 }, moth(mint)),
-    stage.extra({ x: 38, y: 226, size: 0.48, turn: -6, mood: "happy" }),
-    at({ x: 70, y: 152, turn: -14 }, musicNote(starlight)),
-    at({ x: 226, y: 104, turn: 12 }, musicNote(starlight)),
-    at({ x: 284, y: 184, size: 1.2, turn: 10 }, musicNote(mint)),
-  ];
-};
-
-const moth = (wings: string): Markup => [
-  symmetric(
-    outlined(
-      shape(wings, "M2 2C26 0 26 24 12 21Q3 18 2 2z"),
-      shape(wings, "M2-3C14-24 38-22 31-5Q26 7 2 4z"),
-    ),
-    disc(cream, 21, -7, 5),
-    disc(ink, 21, -7, 2),
-    disc(cream, 13, 13, 2.5),
-    line(cream, 1.3, "M2-13q1-9 8-12M4-19l-2-3M6-22l-1-4M4-19l4 1M6-22l4 1"),
-  ),
-  outlined(oval(cream, 0, 7, 5.5, 12), disc(cream, 0, -8, 7.5)),
-  at({ x: 0, y: -9, size: 0.55 }, face("open", 5.5)),
-  at({ x: 0, y: 2.5, size: 0.34 }, bow(red)),
-];
 
 export const nightTrain: DreamPicture = (stage) => {
   const viaduct = [
@@ -187,7 +109,7 @@ export const nightTrain: DreamPicture = (stage) => {
   ];
   const engine = [
     box("#ffe9a8", 164, 88, 52, 50),
-    stage.dreamer({ x: 190, y: 143, size: 0.56, mood: "happy" }),
+    stage.dreamer({ x: 190, y: 139, size: 0.56, mood: "happy" }),
     outlined(
       shape("#3d9c94", "M250 124l-6-26h24l-6 26z"),
       box(gold, 241, 93, 30, 7, 3),
@@ -214,19 +136,19 @@ export const nightTrain: DreamPicture = (stage) => {
   ];
   return [
     stage.backdrop("#141c4d", "#34499a", "#8a7fc4"),
-    starfield(140),
+    starfield(96),
     shape("#2d3a82", "M0 150l44-46 50 44 40-26 60 40 76-52 50 36v94H0z"),
     hills("#222b68", 218, 16),
     [32, 160, 224].map((x) => at({ x, y: 236, size: 0.7 }, cottage("#39438c", "#181f52", gold))),
     viaduct,
-    faded(0.3, shape(starlight, "M282 132l38-18v50l-38-21z")),
+    stage.glow(gold, 284, 138, 40),
     line(ink, 3, "M60 160h110"),
-    bed(42, lilac, stage.extra({ x: 44, y: 146, size: 0.46, mood: "asleep" })),
+    bed(42, lilac, stage.extra({ x: 44, y: 143, size: 0.46, mood: "asleep" })),
     bed(
       118,
       pink,
-      stage.companion({ x: 118, y: 146, size: 0.54, mood: "asleep", hat: nightcap(blue) }) ??
-        at({ x: 122, y: 132, size: 0.95, mirrored: true }, sheep),
+      stage.companion({ x: 118, y: 143, size: 0.54, mood: "asleep", hat: nightcap(blue) }) ??
+        at({ x: 120, y: 130, size: 0.95, mirrored: true }, sheep),
     ),
     engine,
     disc(white, 257, 84, 5),
@@ -254,7 +176,7 @@ export const lighthouse: DreamPicture = (stage) => {
   ];
   const lantern = [
     box("#fff6c8", 82, 40, 60, 56),
-    stage.dreamer({ x: 112, y: 95, size: 0.58, mood: "happy", hat: [] }),
+    stage.dreamer({ x: 112, y: 95, size: 0.58, mood: "happy" }),
     tube(cream, 2, "M81 40v56M143 40v56"),
     outlined(
       disc(gold, 112, 13, 4),
@@ -265,8 +187,8 @@ export const lighthouse: DreamPicture = (stage) => {
   const skin = "#e88fc8";
   const octopus = at(
     { x: 262, y: 150 },
-    tube(skin, 7, "M-16 30q-26 6-22-14M18 30q30 6 26-14q-3-8-9-3"),
-    outlined(shape(skin, "M-22 40V10C-40-40 40-40 22 10v30z")),
+    tube(skin, 7, "M-32 52q4-16-6-22t-2-14M36 52q-4-14 6-22t-2-16"),
+    outlined(shape(skin, "M-25 54L-22 10C-40-40 40-40 22 10l3 44z")),
     disc("#f7b8de", 10, -18, 3.5),
     disc("#f7b8de", 17, -11, 2),
     at(
@@ -293,11 +215,10 @@ export const lighthouse: DreamPicture = (stage) => {
   );
   return [
     stage.backdrop("#1b2350", "#39568c", "#6b8fb0"),
-    starfield(140),
-    at({ x: 262, y: 40, size: 0.9 }, cloud("#3c5088")),
+    starfield(70),
     at({ x: 22, y: 140, size: 0.9 }, cloud("#5877a6")),
-    faded(0.26, shape("#ffefa0", "M112 58l208 14v108L112 78zM112 58L0 10v78l112-10z")),
-    faded(0.22, shape("#ffefa0", "M112 64l208 36v54L112 72z")),
+    faded(0.36, shape("#ffe9a0", "M112 58l208 14v108L112 78zM112 58L0 10v78l112-10z")),
+    faded(0.5, shape("#ffe680", "M112 64l208 36v54L112 72z")),
     stage.glow("#ffefa0", 112, 68, 80),
     waves("#2f6496", 178, 10),
     octopus,
@@ -336,14 +257,8 @@ export const mushroomForest: DreamPicture = (stage) => {
       disc(gold, 149, 199, 2),
       disc("#ffe27a", 176, 170, 13),
     ),
-    [
-      [108, 116, 10],
-      [142, 100, 11],
-      [172, 120, 9],
-      [204, 114, 8],
-      [178, 96, 5],
-      [136, 124, 4],
-    ].map(([x = 0, y = 0, radius = 0]) => oval(cream, x, y, radius, radius * 0.66)),
+    scatter([104, 106, 108, 20], [4, 1], () => oval(cream, 0, 0, 9, 7)),
+    scatter([126, 88, 62, 14], [2, 1], () => oval(cream, 0, 0, 8, 6)),
     // The owner is in.
     at(
       { x: 176, y: 176 },
@@ -355,7 +270,7 @@ export const mushroomForest: DreamPicture = (stage) => {
       disc(red, 0, 3, 1.5),
     ),
   ];
-  const firefly = [faded(0.22, disc("#eaff9c", 0, 0, 6)), disc("#f6ffc4", 0, 0, 1.8)];
+  const firefly = [faded(0.25, disc(gold, 0, 0, 5)), disc("#fff0a0", 0, 0, 2.2)];
   return [
     stage.backdrop("#35204f", "#6b3f78", "#3f8a86"),
     [14, 84, 236, 306].map((x, index) =>
@@ -369,8 +284,8 @@ export const mushroomForest: DreamPicture = (stage) => {
     hills("#245c5e", 216, -12),
     faded(0.3, shape("#ffe27a", "M126 216h28l14 24h-64z")),
     house,
-    line(cream, 1.6, "M126 74l-5 7M144 73v6M162 72l4 6"),
-    stage.dreamer({ x: 142, y: 68, size: 0.62, turn: -12, mood: "laughing", hat: [] }),
+    line(cream, 1.6, "M112 78q-8-8-8-18M102 84q-8-6-10-14M174 70q6-6 6-14"),
+    stage.dreamer({ x: 144, y: 71, size: 0.62, turn: -12, mood: "laughing" }),
     stage.glow(mint, 270, 170, 56),
     at({ x: 268, y: 220, size: 1.4, turn: 4 }, toadstool("#62d4cc")),
     stage.extra({ x: 272, y: 157, size: 0.48, mood: "asleep" }),

@@ -31,9 +31,11 @@ export const sparkle = (colour: string): Markup =>
 export const starfield = (bottom: number): Markup => [
   faded(
     0.7,
-    scatter([0, 0, pictureWidth, bottom], [9, 5], () => disc(white, 0, 0, 0.9)),
+    scatter([0, 0, pictureWidth, bottom], [9, Math.round(bottom / 36)], () =>
+      disc(white, 0, 0, 0.9),
+    ),
   ),
-  scatter([0, 0, pictureWidth, bottom], [5, 3], () => sparkle(starlight)),
+  scatter([0, 0, pictureWidth, bottom], [5, Math.round(bottom / 64)], () => sparkle(starlight)),
 ];
 
 export const cloud = (colour: string): Markup =>
@@ -63,6 +65,9 @@ export const hills = (colour: string, y: number, rise: number): Markup =>
 export const shadow = (x: number, y: number, radius: number): Markup =>
   faded(0.16, oval("#1c1430", x, y, radius, 2 + radius / 14));
 
+/** For the `behind` of a creature that stands on the ground. */
+export const creatureShadow = shadow(0, 0, 32);
+
 /** Like the creatures, animals and things show their mood with eyes and cheeks. */
 export const face = (eyes: "open" | "closed" | "smiling", spacing: number): Markup =>
   symmetric(
@@ -84,14 +89,14 @@ export const fish = (colour: string): Markup => [
 ];
 
 /** Sits, and looks to the left. Its feet are at (0, 0). */
-export const bird = (colour: string): Markup => [
+export const bird = (colour: string, isAsleep = false): Markup => [
   outlined(
     line(ink, 1.2, "M-2-4v4M2-4v4"),
     shape(gold, "M-7-15l-6 2.5l6 2z"),
     shape(colour, "M-8-12a6.5 6.5 0 0 1 13-1q3 2 8-2q0 12-12 12q-9 0-9-9z"),
   ),
   line(ink, 1.1, "M0-10q2 4 6 1"),
-  disc(ink, -3.5, -13, 1.1),
+  isAsleep ? line(ink, 1, "M-5-13q1.7 2 3.4 0") : disc(ink, -3.5, -13, 1.1),
 ];
 
 export const distantBird = (colour: string): Markup => line(colour, 1.5, "M-7-1q4-4 7 2q3-6 7-2");
@@ -121,6 +126,13 @@ export const cottage = (wall: string, roof: string, light: string): Markup => [
   shape(roof, "M-17-18L0-34l17 16z"),
   symmetric(box(light, 2.5, -13, 6, 7, 1)),
 ];
+
+/** Stands on (0, 0). */
+export const tent = (colour: string): Markup =>
+  outlined(shape(colour, "M-20 0L0-29L20 0z"), shape(ink, "M-5 0l5-14L5 0z"));
+
+export const star = (colour: string): Markup =>
+  outlined(shape(colour, "M0-10l3.2 6l6.6 1l-4.7 4.8l1.1 6.7L0 5.5l-6.2 3l1.1-6.7L-9.8-3l6.6-1z"));
 
 export const musicNote = (colour: string): Markup => [
   oval(colour, -2.6, 0, 3.4, 2.6),

@@ -25,7 +25,19 @@ import {
   white,
   wood,
 } from "./kit.ts";
-import { bird, cloud, cottage, distantBird, face, hills, shadow, sparkle, tree } from "./props.ts";
+import {
+  bird,
+  cloud,
+  cloudBank,
+  cottage,
+  creatureShadow,
+  distantBird,
+  face,
+  hills,
+  shadow,
+  sparkle,
+  tree,
+} from "./props.ts";
 import type { DreamPicture } from "./stage.ts";
 
 export const balloon: DreamPicture = (stage) => {
@@ -57,16 +69,16 @@ export const balloon: DreamPicture = (stage) => {
   const basket = [
     line(ink, 1.2, "M-40 0l12-72M40 0L28-72"),
     stage.extra({
-      x: 56,
-      y: 22,
-      size: 0.4,
+      x: 62,
+      y: 20,
+      size: 0.38,
       turn: -24,
-      anchor: "head",
+      anchor: "middle",
       mood: "startled",
-      prop: line(ink, 3, "M0 0v-56"),
+      behind: line(ink, 3, "M0 0q0-50-28-62"),
     }),
-    stage.companion({ x: 22, y: 5, size: 0.48, turn: 7, mood: "laughing" }),
-    stage.dreamer({ x: stage.hasCompanion ? -16 : 0, y: 6, size: 0.58, turn: -3, mood: "happy" }),
+    stage.companion({ x: 22, y: 2, size: 0.48, turn: 7, mood: "laughing" }),
+    stage.dreamer({ x: stage.hasCompanion ? -16 : 0, y: 2, size: 0.58, turn: -3, mood: "happy" }),
     outlined(
       shape("#e0ac70", "M-40 2h80l-5 25q-1 5-7 5h-56q-6 0-7-5z"),
       box(wood, -44, -1, 88, 8, 4),
@@ -79,29 +91,31 @@ export const balloon: DreamPicture = (stage) => {
     at({ x: 284, y: 128, size: 0.8 }, cloud(white)),
     at({ x: 276, y: 52, size: 1.15 }, distantFruit("#ffb454")),
     at({ x: 42, y: 120, size: 0.8 }, distantFruit(lilac)),
-    oval("#bfe4b0", 48, 216, 84, 48),
-    at({ x: 46, y: 186, size: 0.8 }, face("smiling", 11)),
-    oval("#d8e49c", 270, 226, 110, 44),
-    line("#c2d480", 3, "M226 192l-22 30M250 188l-12 36M274 187v36M298 189l12 34"),
-    hills("#8fd18a", 220, -14),
-    at({ x: 270, y: 222, size: 0.65 }, cottage(cream, red, blue)),
-    [18, 40, 296].map((x) => at({ x, y: 232, size: 0.5 }, tree("#58b074", "#8a6a54"))),
+    hills("#cfecd0", 222, -4),
+    oval("#b4e0a4", 36, 232, 76, 44),
+    at({ x: 42, y: 203, size: 0.8 }, face("smiling", 11)),
+    oval("#d8e49c", 296, 240, 90, 38),
+    line("#c2d480", 3, "M256 210l-14 22M278 207l-6 24M300 206l3 24"),
+    hills("#8fd18a", 228, -8),
+    at({ x: 278, y: 230, size: 0.5 }, cottage(cream, red, blue)),
+    [14, 76, 90, 302].map((x) => at({ x, y: 236, size: 0.36 }, tree("#58b074", "#8a6a54"))),
     at({ x: 158, y: 174, turn: 3 }, basket),
     at(
       { x: 163, y: 68, size: 0.96, turn: 3 },
       strawberry,
-      at({ x: 55, y: -37, size: 1.1, turn: 24 }, bird(blue)),
+      at({ x: 53, y: -38, size: 1.1, turn: 24 }, bird(blue)),
     ),
   ];
 };
 
 export const paperPlane: DreamPicture = (stage) => {
   const nearWing = "M128-14L-84 52l-22-46z";
-  const airmailBorder = [
-    line(red, 11, "M-84 52l-22-46", "0 1 8 15"),
-    line(red, 9, "M-84 52L128-14", "8 24"),
-    line("#5c94e0", 9, "M-84 52L128-14", "0 16 8 8"),
-  ];
+  const airmailBorder = at(
+    { x: -84, y: 52, turn: -17.3 },
+    repeat(14, (index) =>
+      at({ x: index * 15, y: 0 }, shape(cycle([red, "#5c94e0"], index), "M0 0l4-6h9L9 0z")),
+    ),
+  );
   const stamp = at(
     { x: -62, y: 23, turn: -12 },
     line(pink, 3, "M-11-10h22v20h-22z", "0 4.2"),
@@ -111,10 +125,10 @@ export const paperPlane: DreamPicture = (stage) => {
   );
   const plane = at(
     { x: 172, y: 140, turn: -10 },
-    outlined(shape("#f4ecdc", "M128-14L-88-42l-6 36z"), shape("#d4c8c0", "M128-14L-94-6l-6 40z")),
-    stage.extra({ x: -74, y: 6, size: 0.42, turn: -18, mood: "laughing" }),
-    stage.companion({ x: -32, y: 5, size: 0.58, turn: -10, mood: "startled" }),
-    stage.dreamer({ x: 22, y: 3, size: 0.74, mood: "laughing", hat: goggles }),
+    outlined(shape("#fff6e0", "M128-14L-104-52l22 42z"), shape("#d8cce0", "M128-14L-82-10l-6 30z")),
+    stage.extra({ x: -74, y: 5, size: 0.42, turn: -18, mood: "laughing" }),
+    stage.companion({ x: -32, y: 2, size: 0.58, turn: -10, mood: "startled" }),
+    stage.dreamer({ x: 22, y: -1, size: 0.74, mood: "laughing", hat: goggles }),
     stage.clip(shape(white, nearWing), shape("#fffdf6", nearWing), airmailBorder),
     stamp,
     line("#8c9bd6", 1.2, "M-34 12q3-6 5-1t5-1t5-1t5-1t5-1t5-1t5-1t5-1M-32 21q3-6 5-1t5-1t5-1t5-1"),
@@ -135,8 +149,8 @@ export const paperPlane: DreamPicture = (stage) => {
     at({ x: 244, y: 218 }, island),
     at({ x: 130, y: 34, size: 0.6 }, cloud(white)),
     at({ x: 300, y: 172, size: 0.8 }, cloud(white)),
-    at({ x: 34, y: 228, size: 1.7 }, cloud(white)),
-    line(white, 2.2, "M66 158C10 160 4 100 34 72s52 10 22 16S6 50-4 30", "5 7"),
+    at({ x: 22, y: 232, size: 1.4 }, cloud(white)),
+    line(white, 2.2, "M60 160C10 160 4 100 34 72s52 10 22 16S6 50-4 30", "5 7"),
     plane,
     at({ x: 240, y: 76 }, distantBird(white)),
     at({ x: 262, y: 88, size: 0.7 }, distantBird(white)),
@@ -190,28 +204,30 @@ export const cloudBath: DreamPicture = (stage) => {
     stage.backdrop("#b8a8f0", "#ffcfe4", "#c8e0fa"),
     at({ x: 282, y: 96, size: 0.9 }, cloud("#ffe8f4")),
     at({ x: 16, y: 110, size: 0.8 }, cloud("#ffe8f4")),
-    scatter([60, 212, 210, 30], [11, 2], () => oval("#6fa8ec", 0, 0, 1.6, 2.6)),
-    repeat(8, (index) =>
-      disc("#efe6ff", 52 + index * 31, 190 + cycle([0, 3], index), cycle([21, 24, 20], index)),
+    repeat(15, (index) =>
+      at(
+        { x: 62 + index * 14, y: cycle([222, 231, 226], index) },
+        line("#6fa8ec", 2, "M0 0l-1.5 5"),
+      ),
     ),
+    [76, 160, 244].map((x) => at({ x, y: 192, size: 1.25 }, cloud("#f2eaff"))),
     rainbow,
     shower,
     foam(134, "#f4eeff"),
     stage.dreamer({
       x: 156,
-      y: 140,
+      y: 137,
       size: 0.8,
       mood: "happy",
       hat: at({ x: 0, y: -2, size: 0.55 }, cloud(white), at({ x: 0, y: -22, size: 1.4 }, duck)),
     }),
     stage.companion({ x: 218, y: 138, size: 0.6, turn: 8, mood: "stirring" }) ??
-      at({ x: 222, y: 128, size: 1.2 }, duck),
+      at({ x: 222, y: 133, size: 1.2 }, duck),
     stage.extra({ x: 96, y: 137, size: 0.46, turn: -8, mood: "laughing" }),
     foam(143, white),
     tub,
-    repeat(9, (index) =>
-      oval(white, 44 + index * 29, 205 + cycle([0, 3], index), 20, cycle([10, 8, 11], index)),
-    ),
+    repeat(11, (index) => disc(white, 50 + index * 22, 204, cycle([12, 15, 11, 14], index))),
+    box(white, 30, 202, 260, 17, 8.5),
     scatter([186, 8, 130, 70], [3, 2], () => bubble),
     scatter([4, 10, 50, 80], [1, 2], () => bubble),
     at({ x: 132, y: 26, size: 1.3 }, sparkle(white)),
@@ -224,36 +240,30 @@ export const sockRain: DreamPicture = (stage) => {
     line(white, 2, "M-3.2-10h6.4M-3.2-5.5h6.4"),
   ];
   const anySock = (index: number): Markup => sock(cycle([pink, gold, mint, white, red], index));
-  const canopy = "M-76 0C-70-66 70-66 76 0q-19-12-38 0q-19-12-38 0q-19-12-38 0q-19-12-38 0z";
+  const canopy = `M-76 0Q-68-48 0-49Q68-48 76 0${"q-19-12-38 0".repeat(4)}z`;
   const umbrella = at(
     { x: 160, y: 116, turn: -5 },
     tube(wood, 2, "M0-56V84q0 9-7 9t-7-8"),
     outlined(
       shape(red, canopy),
       shape(white, "M0-49Q-32-40-38 0q19-12 38 0z"),
-      shape(white, "M0-49Q70-46 76 0q-19-12-38 0Q32-40 0-49z"),
+      shape(white, "M0-49Q68-48 76 0q-19-12-38 0Q32-40 0-49z"),
     ),
-    at({ x: -34, y: -48, turn: 70 }, sock(gold)),
+    at({ x: -38, y: -49, turn: 62 }, sock(gold)),
   );
-  const worm = [
-    tube(pink, 5, "M0 0q-4-10 2-18"),
-    at({ x: 3, y: -24, size: 0.7, turn: 195 }, sock(mint)),
-    disc(ink, -1.5, -11, 0.9),
-    disc(ink, 1.5, -10.5, 0.9),
-  ];
+
   return [
     stage.backdrop("#8c9bd6", "#e0d0f0"),
     faded(
       0.4,
       scatter([0, 40, 320, 150], [9, 4], () => oval(white, 0, 0, 1.2, 1.2)),
     ),
-    [20, 130, 300].map((x) => at({ x, y: 34, size: 1.5 }, cloud("#7c88c8"))),
-    [66, 226].map((x) => at({ x, y: 20, size: 1.9 }, cloud("#6572b8"))),
-    at({ x: 222, y: 20, size: 1.1 }, face("closed", 11)),
+    at({ x: 320, y: 56, turn: 180 }, cloudBank("#7c88c8", 0, 22), cloudBank("#6572b8", 12)),
+    at({ x: 232, y: 20, size: 1.1 }, face("closed", 11)),
     hills("#b8dcc4", 198, 14),
     hills("#94cca8", 212, -10),
-    scatter([4, 56, 78, 140], [2, 3], anySock),
-    scatter([240, 52, 78, 140], [2, 3], anySock),
+    scatter([4, 60, 72, 132], [2, 3], anySock),
+    scatter([238, 54, 76, 118], [2, 3], anySock),
     shadow(160, 216, 68),
     umbrella,
     stage.dreamer({ x: 126, y: 215, size: 0.76, mood: "happy" }),
@@ -264,10 +274,13 @@ export const sockRain: DreamPicture = (stage) => {
       y: 228,
       size: 0.46,
       mood: "sulking",
-      hat: at({ x: 2, y: -12, size: 1.7, turn: 175 }, sock(red)),
+      behind: creatureShadow,
+      hat: at({ x: 0, y: -6, size: 2, turn: -95 }, sock(lilac)),
     }),
-    at({ x: 36, y: 228, size: 1.1 }, worm),
-    at({ x: 78, y: 226, turn: 80 }, sock(gold)),
+    oval("#b4bce8", 44, 224, 32, 7),
+    line(white, 1.4, "M24 220l-5-6M62 219l5-6M28 226h10"),
+    at({ x: 44, y: 213, turn: 20 }, sock(mint)),
+
     at({ x: 226, y: 230, size: 0.9, turn: -100 }, sock(pink)),
   ];
 };

@@ -29,8 +29,8 @@ export interface DreamOptions {
 }
 
 /**
- * At size 1, a creature is 60 to 92 wide and 50 to 96 high. Scenery may hide its lowest 14 without
- * covering the face. What it holds is drawn behind it, from its middle, and so fits every shape.
+ * At size 1, a creature is 60 to 92 wide and 50 to 96 high. Scenery may hide its lowest 10 without
+ * covering the face. What it holds starts behind its middle, and so fits every shape.
  */
 export interface CreaturePose extends Placement {
   readonly mood: Mood;
@@ -38,8 +38,8 @@ export interface CreaturePose extends Placement {
   readonly anchor?: "foot" | "middle" | "head";
   /** Drawn with the top of the head at (0, 0). It replaces the hat of a trend. */
   readonly hat?: Markup;
-  /** Drawn over the creature, with its anchor at (0, 0). */
-  readonly prop?: Markup;
+  /** Drawn behind the creature, with its anchor at (0, 0): a shadow, or something that it holds. */
+  readonly behind?: Markup;
 }
 
 export interface DreamStage {
@@ -68,12 +68,12 @@ export function createStage(
   const nextId = (): string => `${idPrefix}-${idCount++}`;
 
   function drawPosed(looks: CreatureLooks, pose: CreaturePose): string {
-    const { mood, anchor = "foot", hat, prop } = pose;
+    const { mood, anchor = "foot", hat, behind } = pose;
     const dressed = hat === undefined ? looks : { ...looks, trendEmoji: "" };
     const { body } = drawCreature(dressed, { mood, withoutEyes, idPrefix: nextId() });
     const { head, foot } = measureCreature(looks, mood);
     const anchorY = { foot, middle: (head + foot) / 2, head }[anchor];
-    return at(pose, at({ x: 0, y: -anchorY }, body, at({ x: 0, y: head }, hat)), prop);
+    return at(pose, behind, at({ x: 0, y: -anchorY }, body, at({ x: 0, y: head }, hat)));
   }
 
   return {

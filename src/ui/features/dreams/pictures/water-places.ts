@@ -35,6 +35,7 @@ import {
   hills,
   musicNote,
   sailorHat,
+  star,
   starfield,
   waves,
 } from "./props.ts";
@@ -66,9 +67,15 @@ export const teaSea: DreamPicture = (stage) => {
   const cup = at(
     { x: 152, y: 134, turn: -6 },
     at({ x: -52, y: 4, turn: -3 }, sail),
-    stage.extra({ x: 52, y: 2, size: 0.44, turn: 14, mood: "awake" }),
-    stage.dreamer({ x: -22, y: 8, size: 0.76, mood: "laughing", hat: sailorHat }),
-    stage.companion({ x: 25, y: 7, size: 0.58, turn: 6, mood: "awake" }),
+
+    stage.dreamer({
+      x: stage.hasCompanion ? -20 : 2,
+      y: 5,
+      size: 0.76,
+      mood: "laughing",
+      hat: sailorHat,
+    }),
+    stage.companion({ x: 33, y: 4, size: 0.58, turn: 6, mood: "awake" }),
     tube(white, 8, "M64 12q34-6 30 18t-42 24"),
     outlined(shape(white, "M-72 0H72Q70 74 0 74T-72 0z")),
     shape(blue, "M-70 13H70l-2 10H-68z"),
@@ -81,12 +88,14 @@ export const teaSea: DreamPicture = (stage) => {
     at({ x: 178, y: 30, size: 0.6 }, cloud(white)),
     at({ x: 22, y: 44, size: 0.7 }, cloud(white)),
     teapotIsland,
+    faded(0.8, line(white, 3, "M272 150q-7-8 0-15t0-15M290 146q-7-8 0-15t0-15")),
     waves("#dea265", 160),
     cup,
     waves("#c98747", 192, 0, 14),
-    at({ x: 44, y: 200, turn: 14 }, sugarLump, at({ x: 0, y: -13 }, bird(blue))),
-    at({ x: 282, y: 208, size: 0.75, turn: -20 }, sugarLump),
-    waves("#b06d35", 215, 30),
+    at({ x: 40, y: 204, turn: 10 }, sugarLump, at({ x: 0, y: -13 }, bird(blue))),
+    stage.extra({ x: 276, y: 197, size: 0.48, turn: -10, mood: "startled" }),
+    at({ x: 278, y: 208, turn: -10 }, sugarLump),
+    waves("#b06d35", 213, 20),
     line("#e6b57e", 2, "M96 226q10-5 20-2M178 228q10-4 20-1M254 174q8-3 16 0"),
   ];
 };
@@ -114,7 +123,7 @@ export const underseaPost: DreamPicture = (stage) => {
     ),
     box(ink, -17, -74, 34, 7, 3.5),
     symmetric(disc(white, 4, -70.5, 2.2), disc(ink, 4, -70.5, 1)),
-    at({ x: 20, y: -86, turn: 20 }, radial(5, shape(gold, "M-3.5 0L0-10L3.5 0z"))),
+    at({ x: 20, y: -88, turn: 20 }, star(gold)),
   );
   const crab = at(
     { x: 184, y: 216 },
@@ -145,7 +154,7 @@ export const underseaPost: DreamPicture = (stage) => {
       turn: 8,
       anchor: "middle",
       mood: "stirring",
-      prop: bubble(0, 0, 66),
+      behind: bubble(0, 0, 66),
     }),
     stage.companion({
       x: 52,
@@ -154,7 +163,7 @@ export const underseaPost: DreamPicture = (stage) => {
       turn: -12,
       anchor: "middle",
       mood: "happy",
-      prop: bubble(0, 0, 66),
+      behind: bubble(0, 0, 66),
     }) ?? at({ x: 50, y: 84, size: 1.2, mirrored: true }, fish(pink)),
     stage.dreamer({ x: 134, y: 122, size: 0.78, turn: 12, anchor: "middle", mood: "awake" }),
     bubble(134, 122, 50),
@@ -171,12 +180,13 @@ export const underseaPost: DreamPicture = (stage) => {
 };
 
 export const frogPond: DreamPicture = (stage) => {
+  const padOutline = "M14 4l18 3.1A42 11 0 1 0 20 9.7z";
   const lilyPad = (x: number, y: number, size: number): Markup =>
     at(
       { x, y, size },
       line("#b8ecdc", 1.4 / size, "M-50 2a50 12 0 0 0 100 0"),
-      shape("#3c9c78", "M-42 2a42 11 0 1 0 0-.1"),
-      shape("#6cc880", "M4 1l22 8A42 11 0 1 0 12 11z"),
+      at({ x: 0, y: 2.5 }, shape("#3c9c78", padOutline)),
+      shape("#84d484", padOutline),
     );
   const frog = (skin: string): Markup => [
     outlined(
@@ -220,23 +230,28 @@ export const frogPond: DreamPicture = (stage) => {
     at(
       { x: 208, y: 164, size: 1.5 },
       frog("#8ed470"),
-      at({ x: 0, y: -44, turn: 8 }, outlined(shape(gold, "M-6 2l-2-11l5 4l3-6l3 6l5-4l-2 11z"))),
+      at(
+        { x: 0, y: -46, size: 0.9, turn: 6 },
+        outlined(shape(gold, "M-6 2l-2-11l5 4l3-6l3 6l5-4l-2 11z")),
+      ),
     ),
     lilyPad(254, 216, 0.95),
     stage.companion({ x: 254, y: 217, size: 0.58, turn: 7, mood: "laughing" }) ??
       at({ x: 254, y: 215, size: 0.85, turn: 6 }, frog("#d8dc6c")),
     lilyPad(76, 208, 1.3),
-    tube(white, 2, "M80 186l44-44"),
+    line(white, 1.6, "M88 126q8-8 18-8M90 136q6-6 12-6"),
+    line(ink, 2.6, "M80 194l36-72"),
+    line(white, 2.6, "M112 130l4-8"),
     stage.dreamer({ x: 72, y: 209, size: 0.8, turn: 5, mood: "happy" }),
     at({ x: 160, y: 214 }, lotus),
-    [
-      [112, 84, -14],
-      [146, 52, -6],
-      [196, 40, 8],
-      [244, 62, 14],
-      [270, 92, 20],
-    ].map(([x = 0, y = 0, turn = 0], index) =>
-      at({ x, y, turn, size: cycle([1.1, 1.5], index) }, musicNote(cycle([ink, "#e0607e"], index))),
+    repeat(5, (index) =>
+      at(
+        { x: 200, y: 130, turn: index * 26 - 56 },
+        at(
+          { x: 0, y: -84, size: cycle([1.1, 1.5], index) },
+          musicNote(cycle([ink, "#e0607e"], index)),
+        ),
+      ),
     ),
   ];
 };
@@ -264,9 +279,9 @@ export const whale: DreamPicture = (stage) => {
     at({ x: 155, y: 124, size: 0.36 }, fish(red)),
   ];
   const spout = [
-    line("#d8f4ff", 5, "M92 84V58M92 82q-2-30-20-22M92 82q2-30 20-22"),
-    [66, 118].map((x) => disc("#d8f4ff", x, 68, 2.6)),
-    oval("#d8f4ff", 92, 56, 17, 5),
+    line("#d8f4ff", 5, "M92 84V66M92 84q-4-22-20-14M92 84q4-22 20-14"),
+    [66, 118].map((x) => disc("#d8f4ff", x, 77, 2.4)),
+    oval("#d8f4ff", 92, 64, 14, 4),
   ];
   const town = (y: number, wall: string, roof: string, shift: number): Markup =>
     repeat(10, (index) =>
@@ -289,10 +304,10 @@ export const whale: DreamPicture = (stage) => {
     town(226, "#c07fa8", "#a86c9e", 18),
     town(243, "#6c4f94", "#523c7c", 0),
     spout,
-    stage.companion({ x: 92, y: 55, size: 0.48, turn: -12, mood: "startled" }) ??
-      at({ x: 92, y: 44, size: 1.1, turn: 20 }, fish(gold)),
+    stage.companion({ x: 92, y: 63, size: 0.48, turn: -12, mood: "startled" }) ??
+      at({ x: 92, y: 52, size: 1.1, turn: 20 }, fish(gold)),
     stage.extra({ x: 204, y: 110, size: 0.46, turn: 16, mood: "asleep" }),
-    stage.dreamer({ x: 152, y: 93, size: 0.68, turn: 8, mood: "happy" }),
+    stage.dreamer({ x: 152, y: 91, size: 0.68, turn: 8, mood: "happy" }),
     body,
     at({ x: 22, y: 96 }, distantBird(cream)),
     at({ x: 34, y: 80, size: 0.7 }, distantBird(cream)),

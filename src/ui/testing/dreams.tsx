@@ -1,0 +1,51 @@
+/**
+ * A contact sheet of all dreams, each with its four captions and four casts: `/dreams` in `npm run dev`.
+ * `?seed=7` chooses other creatures, and `?language=es` the Spanish captions.
+ */
+import { For } from "solid-js";
+import { render } from "solid-js/web";
+import * as english from "../../locales/en/dreams.ts";
+import * as spanish from "../../locales/es/dreams.ts";
+import { type Place, placeNames } from "../../nara/services/dreams/places.ts";
+import { drawDream } from "../features/dreams/pictures/draw-dream.ts";
+import { sampleLooks } from "./sample-view.ts";
+
+const query = new URLSearchParams(location.search);
+const seed = Number(query.get("seed") ?? 0);
+const { places } = query.get("language") === "es" ? spanish : english;
+
+function dreamsOf(place: Place) {
+  const { alone, together } = places[place];
+  const variants = [
+    { caption: alone[0], companionCount: 0 },
+    { caption: alone[1], companionCount: 2 },
+    { caption: together[0]("Ben"), companionCount: 1 },
+    { caption: together[1]("Pim"), companionCount: 2 },
+  ];
+  return variants.map(({ caption, companionCount }, index) => {
+    const first = seed + 3 * (variants.length * placeNames.indexOf(place) + index);
+    const companions = [sampleLooks(first + 1), sampleLooks(first + 2)].slice(0, companionCount);
+    const cast = { dreamer: sampleLooks(first), companions };
+    return { caption, picture: drawDream(place, cast, { idPrefix: `${place}-${index}` }) };
+  });
+}
+
+const ContactSheet = () => (
+  <For each={placeNames}>
+    {(place) => (
+      <section>
+        <h2>{places[place].title}</h2>
+        <For each={dreamsOf(place)}>
+          {({ picture, caption }) => (
+            <figure>
+              <div innerHTML={picture} />
+              <figcaption>{caption}</figcaption>
+            </figure>
+          )}
+        </For>
+      </section>
+    )}
+  </For>
+);
+
+render(ContactSheet, document.querySelector("main") ?? document.body);
