@@ -7,8 +7,6 @@ import { startServer } from "./support/server.ts";
 import { findSoul, storeSoul } from "./support/souls.ts";
 
 const residents = 5;
-/** Each resident reports that the nara has left. One report costs at most so much. */
-const maxCostOfLeaving = 0.04;
 
 /** The different contents of the card during this time, in order. */
 const sampleCard = (page: Page, durationMs: number) =>
@@ -16,7 +14,7 @@ const sampleCard = (page: Page, durationMs: number) =>
     const samples: { points: string; note: string }[] = [];
     const textOf = (part: string) => document.querySelector(`.clout-card ${part}`)?.textContent;
     const sample = () => {
-      const [points, note] = [textOf("[data-clout]") ?? "", textOf("[data-change]") ?? ""];
+      const [points, note] = [textOf("[data-clout]") ?? "", textOf(".clout-gain") ?? ""];
       const last = samples.at(-1);
       const isKnown = /\d/.test(points) || last !== undefined;
       if (isKnown && (last?.points !== points || last.note !== note))
@@ -32,7 +30,7 @@ const sampleCard = (page: Page, durationMs: number) =>
     return samples;
   }, durationMs);
 
-test("after a reload, the clout changes only by what has really happened", async ({ page }) => {
+test("closing the page costs no clout, and the sheet has the rank", async ({ page }) => {
   const server = await startServer(
     "--residents",
     String(residents),
@@ -47,12 +45,12 @@ test("after a reload, the clout changes only by what has really happened", async
     await storeSoul(page, server.url, soul);
     const name = await visitAfterBirth(page, server.url);
     const card = page.getByRole("link", { name: /^Clout/ });
-    await expect(card).toHaveText("Clout 0 none yet");
+    await expect(card).toHaveText("Clout 0");
     await addressIsAnnounced(plaza.messages, name);
     await openView(page, "/post?text=hello");
     await page.getByRole("button", { name: "Send" }).click();
     await navigateTo(page, "Home");
-    await expect(card).toContainText("your postcard");
+    await expect(card).toContainText("for a postcard");
     const before = (await card.locator("[data-clout]").textContent()) ?? "";
 
     await page.reload();
@@ -64,25 +62,16 @@ test("after a reload, the clout changes only by what has really happened", async
       .toBe(true);
     await page.goto(server.url);
     const samples = await sampleCard(page, 60_000);
-    const after = samples.at(-1)?.points ?? "";
-    expect(samples).toEqual([
-      { points: before, note: "last known" },
-      {
-        points: after,
-        note: expect.stringMatching(after === before ? "your postcard" : "you were away"),
-      },
-    ]);
-    expect(Number(after)).toBeLessThanOrEqual(Number(before));
-    // Both numbers are rounded to tenths.
-    expect(Number(before) - Number(after)).toBeLessThan(residents * maxCostOfLeaving + 0.11);
+    expect(samples).toEqual([{ points: before, note: expect.stringContaining("for a postcard") }]);
 
-    const [, place = "", naras] = /(\d+)\w\w of (\d+)/.exec((await card.textContent()) ?? "") ?? [];
     await card.click();
     const ladder = page.getByRole("dialog", { name: "Clout" });
+    const rank = await ladder.getByText(/^You're \d+/).textContent();
+    const [, place = "", naras] = /(\d+)\w\w of (\d+)/.exec(rank ?? "") ?? [];
     await expect(ladder.locator(".step")).toHaveCount(Number(naras));
     const myStep = ladder.locator(".step").filter({ hasText: "(you)" });
     await expect(myStep.locator(".step-place")).toHaveText(place);
-    await expect(myStep.locator("summary strong")).toHaveText(after);
+    await expect(myStep.locator("summary strong")).toHaveText(before);
     expect(await complaintsOf(page)).toEqual([]);
   } finally {
     await plaza.close();

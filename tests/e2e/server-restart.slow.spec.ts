@@ -50,7 +50,7 @@ test.afterEach(async () => {
 async function cloutOn(page: Page): Promise<number> {
   const card = page.getByRole("link", { name: /^Clout/ });
   await expect(card).toBeVisible();
-  await expect(card).not.toContainText(/last known|asking around/, { timeout: 90_000 });
+  await expect(card.locator("[aria-busy=false]")).toBeVisible({ timeout: 90_000 });
   return Number(await card.locator("[data-clout]").textContent());
 }
 
@@ -63,7 +63,7 @@ async function earnClout(page: Page): Promise<number> {
   await openView(page, "/post?text=hello");
   await page.getByRole("button", { name: "Send" }).click();
   await navigateTo(page, "Home");
-  await expect(page.getByRole("link", { name: /^Clout/ })).toContainText("your postcard");
+  await expect(page.getByRole("link", { name: /^Clout/ })).toContainText("for a postcard");
   return cloutOn(page);
 }
 

@@ -1,7 +1,9 @@
 /** The clout that a person sees changes only when something has happened. */
+import * as v from "valibot";
 import { expect, test } from "vitest";
 import { openManners } from "../../src/nara/identity/manners.ts";
 import type { Nara } from "../../src/nara/nara.ts";
+import { ownCloutView } from "../../src/nara/services/own-clout/own-clout-view.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import type { OwnCloutView } from "../../src/nara/view/view.ts";
 import { createNetwork, type Network } from "../support/network.ts";
@@ -50,21 +52,21 @@ const numbersOf = (shown: readonly OwnCloutView[]) => [
 test("a newborn shows 0 at once, and all reports of its postcard count in one step", async () => {
   const { network, shown, last } = await afterPostcard();
   expect(shown[0]).toMatchObject({ points: 0, place: 0, isCurrent: true });
-  expect(last).toMatchObject({ place: 1, naras: 7, change: { cause: "postcard" } });
+  expect(last).toMatchObject({ place: 1, naras: 7, gain: { cause: "postcard" } });
   expect(last.points).toBeGreaterThan(3);
   await network.clock.pass({ minutes: 10 });
   expect(numbersOf(shown)).toEqual([0, last.points]);
   expect(network.errors).toEqual([]);
 });
 
-test("after a reload, the last value is shown until the nara has it again, less the cost of leaving", async () => {
+test("after a reload, the last value is shown until the nara has it again, and a loss is not announced", async () => {
   const { network, ana: before, last } = await afterPostcard();
   await close(network, before);
   const { ana, shown } = openPage(network, last);
   expect(shown).toEqual([{ ...last, isCurrent: false }]);
   await network.clock.pass({ seconds: 15 });
   const current = ana.view().clout!;
-  expect(current).toMatchObject({ isCurrent: true, place: 1, change: { cause: "leaving" } });
+  expect(current).toMatchObject({ isCurrent: true, place: 1, gain: last.gain });
   expect(last.points - current.points).toBeLessThan(0.04 * neighbourNames.length);
   await network.clock.pass({ minutes: 10 });
   expect(numbersOf(shown)).toEqual([last.points, current.points]);
@@ -101,7 +103,7 @@ test("the last value stays marked while nobody can be asked, and what all have f
   expect(ana.view().clout).toMatchObject({
     isCurrent: true,
     points: 0,
-    change: { cause: "fading" },
+    gain: undefined,
   });
 });
 
@@ -120,4 +122,10 @@ test("a nara without a mesh asks on the plaza, and waits for slow answers", asyn
   await network.clock.pass({ seconds: 30 });
   expect(ana.view().clout?.isCurrent).toBe(true);
   for (const points of numbersOf(shown)) expect(points).toBeCloseTo(last.points, 0);
+});
+
+test("the clout that an earlier version stored keeps its value, without the loss that it showed", () => {
+  const value = { points: 3.2, countedAtMs: 1, place: 2, naras: 8, isCurrent: true };
+  const stored = { ...value, change: { points: -0.3, cause: "leaving", atMs: 1 } };
+  expect(v.parse(ownCloutView, stored)).toEqual(value);
 });

@@ -258,17 +258,16 @@ test("postcards with copied headers do not use up the budget of the headers' own
 test("a postcard that is stuck is given up after five minutes", async () => {
   const scene = await startNaras("alice", "dave", "carol");
   const { network, of } = scene;
-  const stranger = newPostcard("zed", "hello", 1n);
   network.mesh.cut(scene.addressOf("alice"));
-  const card = withHop(stranger, "carol", keyPairOf("carol"), 1n);
+  const card = withHop(newPostcard("alice", "hello", 1n), "carol", keyPairOf("carol"), 1n);
   expect(await deliverPostcard(scene, "carol", "dave", card)).toMatchObject({ status: 400 });
-  expect(journeysIn(of("dave"))).toEqual(["dave: journey-pass of zed"]);
+  expect(journeysIn(of("dave"))).toEqual(["dave: journey-pass of alice"]);
   await network.clock.advance(270_000);
-  expect(journeysIn(of("dave"))).toEqual(["dave: journey-pass of zed"]);
+  expect(journeysIn(of("dave"))).toEqual(["dave: journey-pass of alice"]);
   await network.clock.advance(60_000);
   expect(journeysIn(of("dave"))).toEqual([
-    "dave: journey-pass of zed",
-    "dave: journey-timeout of zed",
+    "dave: journey-pass of alice",
+    "dave: journey-timeout of alice",
   ]);
 });
 

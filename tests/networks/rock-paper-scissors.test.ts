@@ -19,7 +19,7 @@ async function startTwoNaras({ haveMesh = true } = {}) {
 
 const gameEntriesOf = (nara: Nara) => nara.view().timeline.filter(({ kind }) => kind === "game");
 
-test("two naras play, agree on the winner, and count the results", async () => {
+test("two naras play and agree on the winner, and only the games that a user played count", async () => {
   const { network, alice, bob, play } = await startTwoNaras();
   const hands = ["rock", "paper", "scissors", "rock", "rock", "paper"] as const;
   for (const hand of hands) {
@@ -27,8 +27,8 @@ test("two naras play, agree on the winner, and count the results", async () => {
   }
   const [ours, theirs] = [alice.view().games, bob.view().games];
   expect(ours.won + ours.lost + ours.drawn).toBe(hands.length);
-  const mirrored = { won: ours.lost, lost: ours.won, drawn: ours.drawn };
-  expect(theirs).toEqual(mirrored);
+  expect(theirs).toEqual({ won: 0, lost: 0, drawn: 0 });
+  expect(gameEntriesOf(bob).filter(({ action }) => action === "lost")).toHaveLength(ours.won);
   expect(gameEntriesOf(alice)).toHaveLength(hands.length);
   expect(gameEntriesOf(bob)[0]).toMatchObject({
     about: "alice",

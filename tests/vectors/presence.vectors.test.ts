@@ -281,10 +281,8 @@ async function checkChauIn(vector: HeardCase): Promise<void> {
     ...{ startTimeS, restarts, lastRestartS },
     online: isLive ? (record ? after.online : "OFFLINE") : record ? online : "",
   });
-  const goodbyes = nara.runtime.ledger.targeting("social", name);
-  expect(goodbyes.map(({ payload }) => payload.reason)).toEqual(
-    wasOnline && isLive ? ["offline"] : [],
-  );
+  // The vectors have no Status, so the sender may be a browser nara (tests/networks/sleep.test.ts).
+  expect(nara.runtime.ledger.targeting("social", name)).toEqual([]);
 }
 
 const isEvidence = ({ tsNs }: SyncEvent): boolean =>

@@ -1,5 +1,6 @@
 /** What a nara knows about another one. services/presence/neighbourhood.ts keeps these. */
 
+import { browserBadge } from "../identity/flair.ts";
 import type { Life } from "../life/lives.ts";
 import type { RoundTrip } from "./life-record.ts";
 import type { NaraStatus } from "./status.ts";
@@ -20,3 +21,13 @@ export const isOnline = ({ life }: Pick<Neighbour, "life">): boolean => life.onl
 
 /** Whether it has sent its Status in a howdy or newspaper. Every Status contains a version. */
 export const hasToldStatus = ({ status }: Neighbour): boolean => status.version !== "";
+
+/**
+ * Whether restarts and absence may be held against a nara. A browser nara stops whenever its user closes
+ * the page, so they never are. A nara whose flair is not known yet may be a browser nara.
+ * (docs/reference/differences.md, Social life)
+ */
+export const isExpectedToStayOnline = (neighbour: Neighbour | undefined): boolean =>
+  neighbour !== undefined &&
+  hasToldStatus(neighbour) &&
+  !neighbour.status.flair.includes(browserBadge);

@@ -399,7 +399,7 @@ export const sampleView = (count: number, nowMs: number, mine = 5): NaraView => 
       countedAtMs: nowMs,
       place: 3,
       naras: count + 1,
-      change: { points: 2, cause: "postcard", atMs: nowMs },
+      gain: { points: 2, cause: "postcard", atMs: nowMs },
       isCurrent: true,
     },
     clockSkewMs: 120,

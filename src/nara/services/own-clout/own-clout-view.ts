@@ -1,23 +1,18 @@
-/** What a page shows of its nara's own clout, and why that last changed. */
+/** What a page shows of its nara's own clout, and of its latest gain. */
 import * as v from "valibot";
 import type { SyncEvent } from "../../events/sync-event.ts";
 
-const cloutCauses = [
-  ...["postcard", "lost-postcard", "tease", "leaving", "kept-note"],
-  /** Events of other kinds, and old ones that the nara has not heard of before. */
-  "news",
-  /** Events have become older, or all naras have forgotten them. */
-  "fading",
-] as const;
+/** `news` stands for events of other kinds, and for old ones that the nara has only just received. */
+const cloutCauses = ["postcard", "tease", "kept-note", "news"] as const;
 export type CloutCause = (typeof cloutCauses)[number];
 
-const lastChange = v.object({
-  /** Never 0. */
+const cloutGain = v.object({
+  /** Always positive. */
   points: v.number(),
   cause: v.picklist(cloutCauses),
   atMs: v.number(),
 });
-type LastChange = v.InferOutput<typeof lastChange>;
+type CloutGain = v.InferOutput<typeof cloutGain>;
 
 /** A host stores it until the next start. */
 export const ownCloutView = v.object({
@@ -27,7 +22,8 @@ export const ownCloutView = v.object({
   place: v.number(),
   /** The number of naras on the ladder. */
   naras: v.number(),
-  change: v.nullable(lastChange),
+  /** The latest gain. Undefined before the first one, and when no clout is left. */
+  gain: v.optional(cloutGain),
   /** False if all this is from the last visit, because no neighbour has answered yet. */
   isCurrent: v.boolean(),
 });
@@ -36,8 +32,6 @@ export type OwnCloutView = Readonly<v.InferOutput<typeof ownCloutView>>;
 const causesByReason: ReadonlyMap<string, CloutCause> = new Map([
   ["journey-pass", "postcard"],
   ["journey-complete", "postcard"],
-  ["journey-timeout", "lost-postcard"],
-  ["offline", "leaving"],
   ["stash-stored", "kept-note"],
 ]);
 
@@ -46,31 +40,25 @@ export const causeOf = ({ kind, payload }: SyncEvent): CloutCause => {
   return payload.type === "tease" ? "tease" : (causesByReason.get(payload.reason) ?? "news");
 };
 
-/** Changes with the same cause and direction in this time are told as one. */
-const sameChangeMs = 60_000;
+/** Gains with the same cause within this time are added up. */
+const sameGainMs = 60_000;
 
 /**
- * Names the cause that explains most of a difference.
+ * The latest gain after a change of clout, with the cause that explains most of it. A loss leaves it as it is.
  *
  * @param events what each new event has added
  */
-export function nextChange(
-  before: LastChange | null,
-  { points, atMs }: Omit<LastChange, "cause">,
-  events: readonly Omit<LastChange, "atMs">[],
-): LastChange | null {
-  if (points === 0) return before;
+export function latestGain(
+  before: CloutGain | undefined,
+  { points, atMs }: Omit<CloutGain, "cause">,
+  events: readonly Omit<CloutGain, "atMs">[],
+): CloutGain | undefined {
+  if (points <= 0) return before;
   const unexplained = events.reduce((rest, event) => rest - event.points, points);
   const isRounding = events.length > 0 && Math.abs(unexplained) <= 0.1;
-  const sums = new Map<CloutCause, number>([
-    [points > 0 ? "news" : "fading", isRounding ? 0 : unexplained],
-  ]);
+  const sums = new Map<CloutCause, number>([["news", isRounding ? 0 : unexplained]]);
   for (const event of events) sums.set(event.cause, (sums.get(event.cause) ?? 0) + event.points);
-  // The cause with the largest sum in the direction of the change.
-  const [cause] = [...sums].reduce((one, other) =>
-    other[1] * points > one[1] * points ? other : one,
-  );
-  const isContinued =
-    before?.cause === cause && before.points * points > 0 && atMs - before.atMs < sameChangeMs;
+  const [cause] = [...sums].reduce((largest, sum) => (sum[1] > largest[1] ? sum : largest));
+  const isContinued = before?.cause === cause && atMs - before.atMs < sameGainMs;
   return { points: points + (isContinued ? before.points : 0), cause, atMs };
 }

@@ -21,7 +21,7 @@ import { forward, type Service, service } from "../../runtime/service.ts";
 import { maxAnswerDelayMs } from "../presence/howdy-turn.ts";
 import { type CloutPlace, cloutOrder, tenthsOf } from "./clout-order.ts";
 import { exchangeNews, fetchPast } from "./exchange.ts";
-import { causeOf, nextChange, type OwnCloutView } from "./own-clout-view.ts";
+import { causeOf, latestGain, type OwnCloutView } from "./own-clout-view.ts";
 
 export interface OwnCloutParts {
   readonly isNewborn: boolean;
@@ -86,25 +86,25 @@ export function createOwnClout(parts: OwnCloutParts): OwnClout {
       );
     };
 
-    const countNews = (): Pick<OwnCloutView, "points" | "countedAtMs" | "change"> => {
+    const countNews = (): Pick<OwnCloutView, "points" | "countedAtMs" | "gain"> => {
       const [points, countedAtMs] = [pointsNow(), msOf(clock.nowNs())];
       const causes = news.splice(0).map((event) => ({
         cause: causeOf(event),
         points: projections.clout.contributionOf(event, nowS())?.points ?? 0,
       }));
-      if (view === null) return { points, countedAtMs, change: null };
+      if (view === null) return { points, countedAtMs };
       const isNoticeable = causes.length > 0 || Math.abs(points - view.points) >= minFading;
       if (!isNoticeable) return view;
       const difference = (tenthsOf(points) - tenthsOf(view.points)) / 10;
-      const change = nextChange(view.change, { points: difference, atMs: countedAtMs }, causes);
-      return { points, countedAtMs, change };
+      const gain = latestGain(view.gain, { points: difference, atMs: countedAtMs }, causes);
+      return { points, countedAtMs, gain: tenthsOf(points) > 0 ? gain : undefined };
     };
 
     const update = (): void => {
-      const { points, countedAtMs, change } = countNews();
+      const { points, countedAtMs, gain } = countNews();
       const order = orderWith(points);
       const place = order.find(({ name }) => name === me.name)?.place ?? 0;
-      const next = { points, countedAtMs, change, place, naras: order.length, isCurrent: true };
+      const next = { points, countedAtMs, gain, place, naras: order.length, isCurrent: true };
       if (JSON.stringify(next) === JSON.stringify(view)) return;
       view = next;
       parts.onChange();

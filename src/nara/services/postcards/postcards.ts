@@ -28,6 +28,7 @@ import { type Stamp, stamps } from "../../events/stamps.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
 import type { Postcard } from "../../mesh/wire/postcard.ts";
+import { isExpectedToStayOnline } from "../../neighbours/neighbour.ts";
 import { canCall } from "../../neighbours/reachable.ts";
 import { forward, type ServiceContext, service } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
@@ -273,7 +274,10 @@ export function createPostcards(parts: PostcardsParts) {
           () => journeySweepMs,
           () => {
             for (const { originator } of journeys.removeExpired(clock.monotonicMs())) {
-              emitJourneyEvent(nara, originator, "journey-timeout");
+              // A timeout lowers the writer's clout, and a postcard cannot return to a closed page.
+              const writer = nara.neighbours().find(({ name }) => name === originator);
+              if (isExpectedToStayOnline(writer))
+                emitJourneyEvent(nara, originator, "journey-timeout");
             }
             if (history.markLost(nowMs(nara))) nara.viewChanged();
           },

@@ -13,7 +13,12 @@ import type { SyncEvent, SyncEventOf } from "../../events/sync-event.ts";
 import { oldestFirst } from "../../events/time-order.ts";
 import { isAbsent, provenOnlineMs } from "../../life/fold.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
-import { hasToldStatus, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
+import {
+  hasToldStatus,
+  isExpectedToStayOnline,
+  isOnline,
+  type Neighbour,
+} from "../../neighbours/neighbour.ts";
 import type { NaraStatus } from "../../neighbours/status.ts";
 import type { Message } from "../../runtime/message.ts";
 import type { EventArrival } from "../../runtime/service.ts";
@@ -91,9 +96,11 @@ export function listenToMessages(state: PresenceState, parts: MessageHandlersPar
     neighbourhood.update(from);
     if (!isLive(event, arrival)) return;
     own.addBuzz(buzzOf.chau);
-    const hasLeft = wasOnline && neighbourhood.get(from)?.life.online === "OFFLINE";
-    // Naras say that somebody has left (§2, Chau in).
-    if (hasLeft && !own.booting() && isWithinRate("goodbyes", goodbyesPerMinute))
+    const sender = neighbourhood.get(from);
+    const hasLeft = wasOnline && sender?.life.online === "OFFLINE";
+    // This report lowers the clout of the nara that has left (§2, Chau in).
+    if (!hasLeft || !isExpectedToStayOnline(sender)) return;
+    if (!own.booting() && isWithinRate("goodbyes", goodbyesPerMinute))
       nara.emit(social, { type: "observation", actor: me.name, target: from, reason: "offline" });
   };
 

@@ -1,7 +1,7 @@
 /** What the page shows about games. */
 import type { Hand } from "../../base/hands.ts";
 
-/** Games of rock-paper-scissors since the start of this nara, whoever was the challenger. */
+/** The games of rock-paper-scissors in which the user chose the hand. */
 export interface Score {
   /** This includes games that the opponent has forfeited. */
   readonly won: number;

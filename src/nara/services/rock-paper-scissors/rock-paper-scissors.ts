@@ -49,10 +49,12 @@ export const createRockPaperScissors = () =>
       const theirs = shown && unseal(state.theirId, state.theirSeal, { ...shown, game });
       if (shown !== undefined && theirs === undefined) nara.countDrop("broken_seal");
       const outcome = theirs === undefined ? "forfeited" : compareHands(mine, theirs);
-      score[outcome === "forfeited" ? "won" : outcome] += 1;
+      // A challenged nara chooses its hand by itself, so only the challenger's user has played.
+      const isChallenger = challenged.has(name);
+      if (isChallenger) score[outcome === "forfeited" ? "won" : outcome] += 1;
       const played: GameResult = { name, mine, theirs, outcome };
       nara.viewChanged();
-      nara.addNote({ ...gameNote(played), isChallenger: challenged.has(name) });
+      nara.addNote({ ...gameNote(played), isChallenger });
       return played;
     };
 

@@ -2,6 +2,7 @@
  * Teases neighbours. When a neighbour is seen and there is a reason, this nara waits, and teases it
  * unless another one has done so. The owner can also ask for a tease. The nara and its owner
  * each wait five minutes before they tease the same neighbour again. The owner does not wait for the nara.
+ * A browser nara is never teased about restarts or absence.
  * (docs/reference/protocol/presence-and-life.md §7; reasons: teases.ts; texts:
  * events/quips.ts)
  */
@@ -23,12 +24,24 @@ import {
   waves,
 } from "../../events/social.ts";
 import { type TeaseTopic, teaseTopics } from "../../events/tease-topics.ts";
-import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
+import {
+  hasToldStatus,
+  isExpectedToStayOnline,
+  isOnline,
+  type Neighbour,
+} from "../../neighbours/neighbour.ts";
 import { forward, service } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
 import type { Delivery, DirectMessages, TeaseDelivery } from "../gossip/direct.ts";
 import { createTeaseCooldown } from "./tease-cooldown.ts";
-import { saidByAnother, type Teaser, teaseReason, waitsForOthers } from "./teases.ts";
+import {
+  isAboutUptime,
+  randomTeaseReason,
+  saidByAnother,
+  type Teaser,
+  teaseReason,
+  waitsForOthers,
+} from "./teases.ts";
 
 export interface SocialParts {
   /** The identity of this nara. */
@@ -148,8 +161,12 @@ export function createSocial(parts: SocialParts) {
       return false;
     };
 
+    const isUnfair = (target: string, reason: string): boolean =>
+      isAboutUptime(reason) && !isExpectedToStayOnline(parts.neighbour(target));
+
     const teaseUnlessSaid = (target: string, reason: TeaseReason): void => {
       teasing.delete(target);
+      if (isUnfair(target, reason)) return;
       const isSaid = saidByAnother(
         ledger.about(target),
         { me: me.name, target, reason },
@@ -165,12 +182,17 @@ export function createSocial(parts: SocialParts) {
       const nowMs = clock.monotonicMs();
       if (nowMs - lastTeaseMs < autoTeasePauseMs || !mayTease(target) || !parts.mayTeaseNow())
         return;
-      const reason = teaseReason(parts.teaser, occasionFor(before, after));
+      // Without a Status, the target may be a browser nara. The tease then waits for its first newspaper.
+      const isIdentified = hasToldStatus(after);
+      const chooseReason =
+        isIdentified && !isExpectedToStayOnline(after) ? randomTeaseReason : teaseReason;
+      const reason = chooseReason(parts.teaser, occasionFor(before, after));
       if (reason === undefined || isRepeatedRemark(reason, after)) return;
       lastTeaseMs = nowMs;
       teasing.add(target);
       const delayMs = waitsForOthers(reason) ? random.fraction() * maxDelayMs : 0;
-      nara.after(delayMs, () => teaseUnlessSaid(target, reason));
+      const waitMs = !isIdentified && isAboutUptime(reason) ? justRestartedS * 1000 : 0;
+      nara.after(waitMs + delayMs, () => teaseUnlessSaid(target, reason));
     };
 
     const teaseForOwner = async (name: string): Promise<Outcome<TeaseDelivery>> => {
@@ -193,7 +215,7 @@ export function createSocial(parts: SocialParts) {
       if (name === me.name) return refuse(nara.texts().refusals.teasesItself);
       if (parts.neighbour(name) === undefined) return refuse(nara.texts().refusals.notMet(name));
       if (reason === undefined) return teaseForOwner(name);
-      if (mayTease(name)) return teaseByItself(name, reason);
+      if (mayTease(name)) return teaseByItself(name, isUnfair(name, reason) ? "random" : reason);
       return refuse(nara.texts().refusals.justTeased(name, cooldown.minutesLeft(me.name, name)));
     };
 

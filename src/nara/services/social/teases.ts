@@ -49,9 +49,18 @@ export function teaseReason(me: Teaser, seen: TeaseOccasion): TeaseReason | unde
   if (leftTrend(personality, seen.trendBefore, seen.trend, seen.shareOfTrendBefore)) {
     return "trend-abandon";
   }
+  return randomTeaseReason(me, seen);
+}
+
+/** The only reason that does not depend on the restarts or the absence of the target. */
+export function randomTeaseReason(me: Teaser, seen: TeaseOccasion): "random" | undefined {
   const boost = seen.isInMyBarrio ? barrioBoost : 1;
   return teasesAtRandom(me, seen.target, seen.nowS, boost) ? "random" : undefined;
 }
+
+/** A nara also loses its trend when it restarts. */
+export const isAboutUptime = (reason: string): boolean =>
+  ["high-restarts", "nice-number", "comeback", "trend-abandon"].includes(reason);
 
 /** Whether a tease waits, and is not sent if another nara was faster. Random teases do not wait. */
 export const waitsForOthers = (reason: TeaseReason): boolean => reason !== "random";

@@ -1,33 +1,23 @@
-/** My nara's clout: one number, its place, and why it last changed. It opens the ladder. */
+/** The value of my nara's clout, and its latest gain. The sheet that it opens explains rank and decay. */
 import { withSign } from "../../../locales/formats.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 
 export const CloutCard = () => {
-  const { client } = usePage();
+  const { view } = usePage().client;
   const texts = useTexts("clout");
-  const label = (): string => {
-    const { clout } = client.view;
-    return clout?.place ? texts.withPlace(clout.place, clout.naras) : texts.title;
-  };
-  const value = (): string =>
-    client.view.clout ? withSign(client.view.clout.points).replace("+", "") : "…";
-  const note = (): readonly [text: string, change: "up" | "down" | "none"] => {
-    const { clout } = client.view;
-    if (!clout?.isCurrent) return [clout ? texts.lastKnown : texts.asking, "none"];
-    if (clout.change === null) return [clout.place === 0 ? texts.noneYet : "", "none"];
-    const { points, cause } = clout.change;
-    return [`${withSign(points)}, ${texts.causes[cause]}`, points > 0 ? "up" : "down"];
+  const value = (): string => (view.clout ? withSign(view.clout.points).replace("+", "") : "…");
+  const gain = (): string => {
+    const latest = view.clout?.gain;
+    return latest ? `${withSign(latest.points)} ${texts.causes[latest.cause]}` : "";
   };
   return (
     <Link view="clout" class="fact clout-card">
-      <span class="fact-label">{label()}</span>{" "}
-      <span class="fact-value" data-clout>
+      <span class="fact-label">{texts.title}</span>{" "}
+      <span class="fact-value" data-clout aria-busy={!view.clout?.isCurrent}>
         {value()}
       </span>{" "}
-      <span class="fact-note" data-change={note()[1]}>
-        {note()[0]}
-      </span>
+      <span class="clout-gain">{gain()}</span>
     </Link>
   );
 };

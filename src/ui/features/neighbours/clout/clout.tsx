@@ -34,14 +34,17 @@ export const Clout = () => {
     return `${postcards} ${keepsSocial(personality, "tease", "random") ? "" : texts.ignoresTeases}`;
   };
   const status = (): string => {
-    if (!client.view.clout?.isCurrent) return texts.catchingUp;
-    return ladder.trouble() ?? (hasClout() === false ? texts.nobodyHasClout : texts.introduction);
+    const { clout } = client.view;
+    if (!clout?.isCurrent) return texts.catchingUp;
+    const rank = clout.place > 0 ? texts.rank(clout.place, clout.naras) : texts.unranked;
+    return ladder.trouble() ?? (hasClout() === false ? texts.nobodyHasClout : rank);
   };
   return (
     <Dialog id="clout" class="clout" title={texts.title}>
       <p class="story-line" role="status">
         {status()}
       </p>
+      <p class="help">{texts.explanation}</p>
       <Show when={hasClout()}>
         <ol class="ladder">
           <Rows each={shown()?.steps}>

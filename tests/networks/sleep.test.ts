@@ -1,0 +1,150 @@
+/** Closing the page is sleep: our naras do not hold restarts or absence against a browser nara. */
+import { expect, test } from "vitest";
+import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
+import { noBadges, unknownHost } from "../../src/nara/identity/host.ts";
+import { createIdentity } from "../../src/nara/identity/identity.ts";
+import { openManners } from "../../src/nara/identity/manners.ts";
+import { bindSoul } from "../../src/nara/identity/soul.ts";
+import type { Nara } from "../../src/nara/nara.ts";
+import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createNetwork, seedOf } from "../support/network.ts";
+
+/** Only the badge in its flair tells a browser nara from a Go nara. */
+const hosts = {
+  browser: { ...unknownHost, badges: { ...noBadges, browser: true } },
+  server: unknownHost,
+};
+
+/** These naras notice comebacks, and remember all teases and reports. */
+const [first = "", second = ""] = Array.from({ length: 99 }, (_, at) => `res-${at}`).filter(
+  (name) => {
+    const soul = bindSoul(seedOf(`${name} of the seed`), name);
+    const { sociability, chill, agreeableness } = createIdentity(soul, name).personality;
+    return sociability > 50 && chill < 50 && agreeableness < 70;
+  },
+);
+
+/** Two residents, and ana, who visits them. */
+async function createVillage(host: keyof typeof hosts) {
+  const network = createNetwork({ crypto: createSimulatedCrypto(), meshLatencyMs: 20 });
+  const { clock } = network;
+  const reasons = new Set<string>();
+  const startResident = (name: string, meshIp: string): Nara => {
+    const nara = network.join(name, { meshIp });
+    nara.runtime.ledger.onAdd(({ event: { kind, payload } }) => {
+      if (kind === "social" && payload.target === "ana" && payload.actor !== "ana")
+        reasons.add(payload.reason);
+    });
+    return nara;
+  };
+  const resident = startResident(first, "100.64.0.1");
+  const other = startResident(second, "100.64.0.2");
+  await clock.pass({ minutes: 3 });
+  const manners = { ...openManners, teasesOthers: false };
+  const open = () => network.join("ana", { host: hosts[host], manners, meshIp: "100.64.0.9" });
+  const stop = (nara: Nara) => Promise.all([nara.stop(), clock.pass({ seconds: 10 })]);
+  return {
+    ...network,
+    resident,
+    other,
+    startResident,
+    open,
+    stop,
+    /** The reasons of all teases and reports about ana, except random teases. */
+    remarks: () => [...reasons].filter((reason) => reason !== "random").sort(),
+    clout: () => resident.runtime.projections.clout.scoreOf("ana", secondsOf(clock.nowNs())),
+    async visit(seconds: number): Promise<void> {
+      const ana = open();
+      await clock.pass({ seconds });
+      await stop(ana);
+    },
+    /** Ana's chau reaches nobody, so the residents report it as missing. */
+    async crash(ana: Nara): Promise<void> {
+      network.broker.cut("ana");
+      network.mesh.unplug("100.64.0.9");
+      await stop(ana);
+      await clock.pass({ minutes: 15 });
+      network.mesh.plugIn("100.64.0.9");
+    },
+  };
+}
+
+test.each([
+  ["browser", [], 0],
+  ["server", ["high-restarts", "offline"], -1],
+] as const)("a %s nara that visits a few times a day gets %j", async (host, remarks, sign) => {
+  const village = await createVillage(host);
+  for (let day = 0; day < 2; day++) {
+    for (let visit = 0; visit < 4; visit++) await village.visit(45);
+    await village.clock.sleep({ hours: 24 });
+    await village.clock.pass({ minutes: 3 });
+  }
+  expect(village.remarks()).toEqual(remarks);
+  expect(Math.sign(village.clout())).toBe(sign);
+});
+
+test.each([
+  ["browser", 14, []],
+  ["browser", 1, []],
+  ["server", 1, ["comeback"]],
+] as const)("a %s nara that returns after %i days gets %j", async (host, days, remarks) => {
+  const { clock, open, crash, ...village } = await createVillage(host);
+  const ana = open();
+  await clock.pass({ minutes: 1 });
+  await crash(ana);
+  await clock.sleep({ hours: days * 24 });
+  await clock.pass({ minutes: 10 });
+  open();
+  await clock.pass({ minutes: 1 });
+  expect(village.remarks()).toEqual(remarks);
+  expect(village.clout()).toBe(0);
+});
+
+test.each([
+  ["browser", []],
+  ["server", ["comeback"]],
+] as const)("a returning %s nara whose flair is not known yet gets %j", async (host, remarks) => {
+  const { clock, open, crash, stop, ...village } = await createVillage(host);
+  const ana = open();
+  await clock.pass({ minutes: 1 });
+  await crash(ana);
+  await village.resident.setPreferences({ ...openManners, teasesOthers: false });
+  await stop(village.other);
+  const restarted = village.startResident(second, "100.64.0.2");
+  await clock.pass({ minutes: 10 });
+  expect(restarted.view().neighbours).toContainEqual(
+    expect.objectContaining({ name: "ana", online: "MISSING", flair: "" }),
+  );
+  open();
+  await clock.pass({ minutes: 1 });
+  expect(village.remarks()).toEqual(remarks);
+});
+
+test.each([
+  ["browser", false],
+  ["server", true],
+] as const)(
+  "the carriers of a %s nara report a timeout if it leaves: %s",
+  async (host, isReported) => {
+    const { clock, open, mesh, stop, remarks } = await createVillage(host);
+    const ana = open();
+    await clock.pass({ minutes: 1 });
+    void ana.sendPostcard("back soon");
+    await clock.pass({ ms: 30 });
+    mesh.cut("100.64.0.9");
+    await stop(ana);
+    await clock.pass({ minutes: 6 });
+    expect(remarks()).toContain("journey-pass");
+    expect(remarks().includes("journey-timeout")).toBe(isReported);
+  },
+);
+
+test("a service that teases a browser nara about a comeback sends a random tease", async () => {
+  const { clock, open, resident, remarks } = await createVillage("browser");
+  await resident.setPreferences({ ...openManners, teasesOthers: false });
+  open();
+  await clock.pass({ seconds: 10 });
+  const [sent] = await Promise.all([resident.tease("ana", "comeback"), clock.pass({ seconds: 5 })]);
+  expect(sent.ok).toBe(true);
+  expect(remarks()).toEqual([]);
+});
