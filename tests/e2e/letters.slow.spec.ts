@@ -83,12 +83,12 @@ test("a letter waits for a friend who is away, and comes first when she returns"
 
   const back = await ana.context().newPage();
   await visit(back, server.url);
-  await expect(back.getByText("a letter! for me!")).toBeVisible();
+  await expect(back.locator(".thing[data-kind=words]", { hasText: "a letter" })).toBeVisible();
   await expect(back.getByRole("link", { name: "Post 1 unread letter" })).toBeVisible();
   await expect(back.locator("html")).toHaveAttribute("data-badge", "1");
   await expect(
     back.getByRole("list", { name: "Latest events" }).getByRole("listitem"),
-  ).toContainText([`${shortName(benName)} teases you`, `${shortName(benName)} has accepted`]);
+  ).toContainText([`${shortName(benName)} teases you`, `${shortName(benName)} said yes`]);
   expect(await complaintsOf(back)).toEqual([]);
   await expect(bensLetters).toHaveText([/Delivered/]);
   await ben.keyboard.press("Escape");

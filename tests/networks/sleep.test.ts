@@ -84,15 +84,15 @@ test.each([
 });
 
 test.each([
-  ["browser", 14, []],
-  ["browser", 1, []],
-  ["server", 1, ["comeback"]],
-] as const)("a %s nara that returns after %i days gets %j", async (host, days, remarks) => {
+  ["browser", "two weeks", [], 14 * 24],
+  ["browser", "a night", [], 8],
+  ["server", "a night", ["comeback"], 8],
+] as const)("a %s nara that returns after %s gets %j", async (host, _, remarks, hours) => {
   const { clock, open, crash, ...village } = await createVillage(host);
   const ana = open();
   await clock.pass({ minutes: 1 });
   await crash(ana);
-  await clock.sleep({ hours: days * 24 });
+  await clock.sleep({ hours });
   await clock.pass({ minutes: 10 });
   open();
   await clock.pass({ minutes: 1 });

@@ -23,11 +23,11 @@ export const aura = {
   },
   both: (first: string, second: string) => `${first} and ${second}`,
   primary: (hue: string) =>
-    `Its ${hue} comes from its soul and its name. The body has this colour too. The more outgoing a nara is, the stronger the colour.`,
+    `The ${hue} comes from your nara's soul and name. The more outgoing the nara, the bolder the colour.`,
   secondary: (hue: string) =>
-    `Its ${hue} comes from its character. Agreeable naras often get a colour close to the first one, and stubborn naras the opposite one.`,
+    `The ${hue} comes from its personality. Easy-going naras tend to match, and stubborn ones clash.`,
   shift: (age: string) =>
-    `Both shift a little with age, as if a lamp shone on them: warm like a street light, or cool like the moon. The tint grows for 30 days without a break, and begins anew after each sleep. Yours has been awake for ${age}.`,
+    `The longer a nara is awake, the more its colours pick up a tint: warm like a street lamp, or cool like the moon. Yours has been up for ${age}.`,
 };
 
 /** The animation of a nara's birth, and the question that follows it. */
@@ -59,22 +59,22 @@ export const diary = {
   now: "now",
   /** Below the time of what happened during an absence. */
   missed: <Part>(hidden: (words: string) => Part) => ["new", hidden(", while you were away")],
-  start: (name: string) => ({ text: `${name} wakes up`, detail: "and looks who is around" }),
+  start: (name: string) => ({ text: `${name} wakes up`, detail: "and sees who's about" }),
   presence: {
     howdy: {
       one: (name: string) => `${name} says howdy`,
       many: (count: number) => `${neighbours(count)} say howdy`,
       detail: "and waves",
     },
-    "hey-there": {
-      one: (name: string) => `${name} is here`,
-      many: (count: number) => `${neighbours(count)} have come`,
-      detail: "one more chair",
+    arrival: {
+      one: (name: string) => `${name} drops in`,
+      many: (count: number) => `${neighbours(count)} drop in`,
+      detail: "pull up a chair",
     },
-    chau: {
+    goodbye: {
       one: (name: string) => `${name} goes to sleep`,
       many: (count: number) => `${neighbours(count)} go to sleep`,
-      detail: "see you later",
+      detail: "sleep tight",
     },
   },
   byYou: {
@@ -91,8 +91,8 @@ export const diary = {
   },
   quoted: (words: string) => `“${words}”`,
   /** The nara of a person has teased by itself. */
-  ownIdea: (joke: string) => `its own idea: ${joke}`,
-  postcardHome: "your postcard is home",
+  ownIdea: (joke: string) => `all by itself: ${joke}`,
+  postcardHome: "your postcard is back",
   postcardFrom: (name: string) => `a postcard from ${name}`,
   /** A game of the album reads like one that the nara remembers. */
   game: timeline.game,

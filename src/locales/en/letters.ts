@@ -52,11 +52,12 @@ export const letters = {
 
 /** Rows of the diary about friends and readers. */
 export const friendNews = {
-  accepted: (name: string) => ({ text: `${name} has accepted`, detail: "you are friends now" }),
-  letter: (name: string) => `${name} has written to you`,
-  read: "read it again, or answer",
-  wave: "and thinks of you",
-  myTurn: (name: string) => ({ text: `${name} has chosen a hand`, detail: "your turn" }),
+  accepted: (name: string) => ({ text: `${name} said yes`, detail: "you're friends now" }),
+  letter: (name: string) => `${name} wrote to you`,
+  sealed: "still sealed",
+  read: "read it again, or reply",
+  wave: "thinking of you",
+  myTurn: (name: string) => ({ text: `${name} made a move`, detail: "your turn" }),
   pats: (count: number) => ({
     text:
       count === 1

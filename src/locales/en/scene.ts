@@ -5,43 +5,35 @@ import { common } from "./common.ts";
 /** The name of a nara. Null for my own nara, which is "you". */
 export type Who = string | null;
 
-interface SceneRoles {
-  readonly actor: Who;
-  readonly target: Who;
-  /** Of a postcard. */
-  readonly stamps: number;
-  /** The total uptime in a checkpoint. */
-  readonly ageMs: number;
-}
-
 const { age, countInWords } = common;
 const named = (who: Who): string => who ?? "you";
 const says = (who: Who, verb: string): string => (who === null ? `you ${verb}` : `${who} ${verb}s`);
 const owned = (who: Who): string => (who === null ? "your" : `${who}'s`);
+const player = (isUser: boolean): string => (isUser ? "you" : "your nara");
 const neighbours = (count: number): string => `${countInWords(count)} neighbours`;
 
 /** What happens on the first screen, and what the naras say there. */
 export const scene = {
-  introduction: "This is your nara. Touch it.",
-  whatIsNara: "What is a nara?",
+  introduction: "This is your nara. Give it a pat.",
+  whatIsNara: "What's a nara?",
   /** What the plant beside my nara does on the next day. Each fits into one line on a phone. */
   tomorrow: {
     seed: "Your nara has a seed. It sprouts tomorrow.",
-    sprout: "A sprout! Tomorrow it grows leaves.",
-    leaves: "Leaves! Tomorrow it blooms. But as what?",
+    sprout: "A sprout! It'll have leaves tomorrow.",
+    leaves: "Leaves! It blooms tomorrow. But into what?",
     flower: "A flower! Its seed sprouts tomorrow.",
   },
-  offline: "Your nara waits at home.",
+  offline: "Your nara is waiting at home.",
   noNews: "Looking for neighbours…",
   /** What the person can do after a scene. */
   replies: {
     tease: "Tease back",
     wave: "Wave",
-    game: "Play too",
+    game: "Play a round",
     post: "Send a stamp",
   },
   /** Below "Wave", if the person has teased that neighbour a moment ago. */
-  nextTease: (minutes: number) => `next tease in ${minutes} min`,
+  nextTease: (minutes: number) => `tease again in ${minutes} min`,
   replySent: "Sent",
   /** After a sentence that is shown for the second time. */
   earlier: "a moment ago",
@@ -49,74 +41,86 @@ export const scene = {
   trendExplanation: "That hat is a trend. Naras copy each other.",
   hill: "On the hill",
   onHill: (name: string) => `${name}, on the hill`,
-  /** The nara of a person has teased by itself. */
-  ownIdea: (actor: string, target: Who) => `${actor} teases ${named(target)}, its own idea`,
   /** At most ten words, in the present tense. */
   sentences: {
-    greets: ({ actor }) => `${says(actor, "say")} howdy`,
-    arrives: ({ actor }) => `${says(actor, "come")} online`,
-    leaves: ({ actor }) => `${named(actor)} says goodbye and leaves`,
-    teases: ({ actor, target }) => `${says(actor, "tease")} ${named(target)}`,
-    waves: ({ actor, target }) => `${says(actor, "wave")} at ${named(target)}`,
-    answersPostcard: ({ actor, target }) => `${says(actor, "answer")} ${owned(target)} postcard`,
-    stampsPostcard: ({ actor, target }) => `${says(actor, "stamp")} ${owned(target)} postcard`,
-    postcardReturns: ({ target }) => `${owned(target)} postcard flies home`,
-    myPostcardTravels: () => "your postcard travels from nara to nara…",
-    myPostcardReturns: ({ stamps }) =>
-      `your postcard is home, with ${countInWords(stamps)} ${stamps === 1 ? "stamp" : "stamps"}`,
-    postcardPassesMe: ({ actor }) => `you carry ${owned(actor)} postcard to its next stop`,
-    postcardNamesMe: ({ actor }) => `${owned(actor)} postcard mentions you`,
-    keepsNote: ({ actor, target }) => `${says(actor, "keep")} ${owned(target)} note safe`,
-    wakes: ({ target }) => `${target ?? "your nara"} wakes up from a nap`,
-    isMissing: ({ target }) => `nobody has heard of ${target ?? "your nara"} for a while`,
-    checkpoint: ({ target, ageMs }) =>
-      `the neighbours agree: ${target === null ? "your nara was" : `${target} has been`} awake for ${age(ageMs)}`,
-    gameBegins: ({ actor }) => `your nara and ${named(actor)} play rock-paper-scissors…`,
-    gameWon: ({ actor }) => `your nara wins rock-paper-scissors against ${named(actor)}`,
-    gameLost: ({ actor }) => `${says(actor, "win")} rock-paper-scissors against your nara`,
-    gameDrawn: ({ actor }) => `your nara and ${named(actor)} draw at rock-paper-scissors`,
-    joinsTrend: ({ actor }) => `${says(actor, "follow")} a new trend`,
-    leavesTrend: ({ actor }) => `${says(actor, "stop")} following a trend`,
-    sendsLetter: ({ actor }) => `${named(actor)} sends you a letter`,
-    bringsZine: ({ actor }) => `${named(actor)} brings you news`,
-  } satisfies Readonly<Record<string, (roles: SceneRoles) => string>>,
+    howdy: (actor: Who) => `${says(actor, "say")} howdy`,
+    arrival: (actor: Who) => `${says(actor, "drop")} in`,
+    goodbye: (actor: Who) => `${says(actor, "head")} off to bed`,
+    restart: (actor: Who) => `${says(actor, "wake")} up from a nap`,
+    missing: (actor: Who) => `no one's heard from ${named(actor)} in a while`,
+    tease: (actor: Who, target: Who) => `${says(actor, "tease")} ${named(target)}`,
+    /** The nara of a person has teased by itself. */
+    ownIdea: (actor: string, target: Who) => `${actor} teases ${named(target)}, all by itself`,
+    wave: (actor: Who, target: Who) => `${says(actor, "wave")} at ${named(target)}`,
+    stamp: (actor: Who, target: Who) => `${says(actor, "answer")} ${owned(target)} postcard`,
+    "postcard-hop": (actor: Who, target: Who) =>
+      `${says(actor, "stamp")} ${owned(target)} postcard`,
+    "postcard-end": (_carrier: Who, target: Who) => `${owned(target)} postcard flies home`,
+    postcardTravels: "your postcard is doing the rounds…",
+    postcardHome: (stamps: number) =>
+      `your postcard is back, with ${countInWords(stamps)} ${stamps === 1 ? "stamp" : "stamps"}`,
+    postcardCarried: (writer: string) => `you pass on ${writer}'s postcard`,
+    postcardNamesMe: (writer: string) => `${writer}'s postcard mentions you`,
+    "note-kept": (actor: Who, target: Who) => `${says(actor, "keep")} ${owned(target)} note safe`,
+    checkpoint: (actor: Who, uptimeMs: number) =>
+      `it's official: ${actor ?? "your nara"} has been awake for ${age(uptimeMs)}`,
+    /** `isUser`: the user has chosen the hand. */
+    game: {
+      begins: (other: string, isUser: boolean) =>
+        `${player(isUser)} and ${other} play rock-paper-scissors…`,
+      won: (other: string, isUser: boolean) =>
+        `${isUser ? "you beat" : "your nara beats"} ${other} at rock-paper-scissors`,
+      lost: (other: string, isUser: boolean) =>
+        `${other} beats ${player(isUser)} at rock-paper-scissors`,
+      drawn: (other: string, isUser: boolean) =>
+        `${player(isUser)} and ${other} draw at rock-paper-scissors`,
+    },
+    joinsTrend: (actor: string) => `${actor} tries a new look`,
+    leavesTrend: (actor: string) => `${actor} is over that trend`,
+    letter: (actor: Who) => `${named(actor)} sends you a letter`,
+    zine: (actor: Who) => `${named(actor)} brings you some gossip`,
+  },
   /** Two or more neighbours do the same. */
   crowds: {
     // Others greet a moment later without a scene, so a number would be too low.
     greet: (_count: number): string => "the neighbours come to see you",
-    arrive: (count: number) => `${neighbours(count)} come online`,
-    leave: (count: number) => `${neighbours(count)} say goodbye and leave`,
+    arrive: (count: number) => `${neighbours(count)} drop in`,
+    leave: (count: number) => `${neighbours(count)} head off to bed`,
     answerPostcard: (count: number) => `${neighbours(count)} answer a postcard`,
     stampPostcard: (count: number) => `${neighbours(count)} stamp a postcard`,
-    joinTrend: (count: number) => `${neighbours(count)} follow a new trend`,
   },
   /**
    * What naras say in scenes. A word or two show their character.
-   * Of each list, they say one line after the other.
+   * A nara that has used up a list stays silent, because no line repeats within half an hour.
    */
   spoken: {
     greeting: {
       calm: ["hello.", "good day.", "ah, company."],
       shy: ["…hi", "…hello?", "*peeks*"],
-      proud: ["oh, it is you.", "i was here first.", "charmed."],
+      proud: ["oh, it's you.", "i was here first.", "charmed."],
       lively: ["howdy!!", "hello hello!", "hooray!"],
     },
-    answer: { calm: "hm.", shy: "…!", proud: "you may stay.", lively: "hi! hi! hi!" },
+    answer: {
+      calm: ["hm.", "afternoon. or whatever it is."],
+      shy: ["…!", "…so many of you"],
+      proud: ["you may stay.", "one at a time, please."],
+      lively: ["hi! hi! hi!", "visitors!!"],
+    },
     teased: {
-      calm: ["mm-hm.", "fair.", "noted.", "was that a pebble?", "i will mind later.", "anyway."],
-      shy: ["eep!", "…you saw that?", "i am a bush", "…rude", "nobody is home", "…a bit true"],
+      calm: ["mm-hm.", "fair.", "noted.", "was that a pebble?", "i'll mind later.", "anyway."],
+      shy: ["eep!", "…you saw that?", "i am a bush", "…rude", "nobody's home", "…a bit true"],
       proud: [
         "excuse me?!",
-        "it is called style.",
+        "it's called style.",
         "you missed.",
         "jealous.",
-        "i am keeping this pebble.",
+        "i'm keeping this pebble.",
         "my fans will hear of this.",
       ],
       lively: [
         "ha! good one",
         "again! again!",
-        "it is true!!",
+        "it's true!!",
         "a free pebble!",
         "ow! ha! ow!",
         "just you wait!",
@@ -131,13 +135,13 @@ export const scene = {
         "just passing.",
         "no news. good.",
       ],
-      shy: ["…psst", "…um, hi", "…it is me", "…is this a wave?", "…never mind", "…hi again"],
+      shy: ["…psst", "…um, hi", "…it's me", "…is this a wave?", "…never mind", "…hi again"],
       proud: [
-        "yes, it is me.",
+        "yes, it's me.",
         "you may wave back.",
         "behold.",
         "note the technique.",
-        "you are welcome.",
+        "you're welcome.",
         "one wave. enjoy.",
       ],
       lively: [
@@ -180,12 +184,12 @@ export const scene = {
       calm: ["a fine stamp.", "that goes on the wall.", "how nice."],
       shy: ["…somebody read it", "…for me?", "…oh!"],
       proud: ["only one?", "well deserved.", "fan mail, again."],
-      lively: ["a stamp!!", "i will lick it!", "best day ever!"],
+      lively: ["a stamp!!", "i'm going to lick it!", "best day ever!"],
     },
     won: {
       calm: ["oh. i won.", "these things happen.", "good game."],
       shy: ["…sorry", "…did i win?", "…yay"],
-      proud: ["naturally.", "pure skill.", "tell everybody."],
+      proud: ["naturally.", "pure skill.", "tell everyone."],
       lively: ["champion!!", "without hands!", "again! again!"],
     },
     lost: {
@@ -196,21 +200,50 @@ export const scene = {
     },
     drawn: ["stop copying me", "great minds", "we both win?"],
     return: {
-      calm: ["there you are.", "ah. you.", "i kept your place."],
-      shy: ["…you came back", "…i was not waiting", "…oh, good"],
-      proud: ["finally.", "you missed me.", "i hardly noticed."],
-      lively: ["you! it is you!", "you are back!!", "at last! hi!"],
+      calm: ["there you are.", "ah. you.", "i saved your spot."],
+      shy: ["…oh! hello", "…i wasn't waiting", "…oh, good"],
+      proud: ["you may admire me.", "you missed me.", "i hardly noticed."],
+      lively: ["you! it's you!", "you're back!!", "hi! hi! guess what!"],
     },
-    parting: { calm: "chau.", shy: "…chau", proud: "you will miss me", lively: "chau! chau!" },
+    parting: {
+      calm: ["chau.", "that'll do for today."],
+      shy: ["…chau", "…night night"],
+      proud: ["you'll miss me", "no encores."],
+      lively: ["chau! chau!", "race you to bed!"],
+    },
     /** Below the message of a postcard that my nara passes on. */
     writtenBy: (writer: string) => `from ${writer}`,
-    gotLetter: "a letter! for me!",
-    waking: "…what day is it?",
+    gotLetter: ["a letter! for me!", "ooh, a letter", "a letter! a real one!"],
+    waking: ["…what day is it?", "i was resting my eyes", "five more minutes"],
     habits: {
-      doze: "zzz",
-      hum: "♪ la la la",
-      stretch: "*yawn*",
-      "look-at-the-sky": "ooh, up there",
+      doze: [
+        "zzz",
+        "zzz… soup… zzz",
+        "not asleep. thinking",
+        "one sheep. that'll do",
+        "mmh. warm hill",
+      ],
+      hum: [
+        "♪ la la la",
+        "♪ dum de dum",
+        "♪ something something moon",
+        "how does the rest go?",
+        "♪ pom pom pom",
+      ],
+      stretch: [
+        "*yawn*",
+        "nearly touched my toes",
+        "that's my exercise done",
+        "a bit taller now",
+        "*creak*",
+      ],
+      "look-at-the-sky": [
+        "ooh, up there",
+        "that one looks like me",
+        "who tidies all that?",
+        "still up there. good",
+        "what a lot of sky",
+      ],
     },
   },
 };
@@ -219,16 +252,16 @@ export const scene = {
 export const jokes = {
   /** For teases without a topic. The nara chooses one by the id of the event (src/nara/events/joke-keys.ts). */
   plain: [
-    "i found your marbles. i am keeping them",
-    "just checking that you still blush",
+    "i found your marbles. i'm keeping them",
+    "just checking you still blush",
     "a small pebble, thrown with affection",
     "the snail beat you. it was asleep",
-    "a bird asked me if you are ripe yet",
+    "a bird asked me if you're ripe yet",
     "you waved at your reflection. twice",
     "i like your shape. is it finished?",
-    "you lost a staring contest. without eyes",
+    "you lost a staring contest. to a potato",
     "even the moss is asking you to hurry",
-    "you are my favourite. i know few naras",
+    "you're my favourite. i don't get out much",
     "your pet rock has run away",
     "you whisper like a falling piano",
     "i saw you trip over a shadow",
@@ -243,18 +276,18 @@ export const jokes = {
     "you packed a lunch to cross the garden",
     "a mushroom says you copied its pose",
     "you clapped for the sunset. it was a lamp",
-    "your cactus says you are too clingy",
+    "your cactus says you're too clingy",
     "you rehearsed that wobble, didn't you?",
     "your alarm clock has given up and gone fishing",
     "you planted a noodle. i admire the hope",
-    "the frogs do an impression of you. it is good",
+    "the frogs do an impression of you. it's good",
     "you hid behind a daisy. we were polite",
     "you still owe the worm a rematch",
-    "somebody tried to put you on toast",
+    "someone tried to put you on toast",
     "you ironed a leaf. we all saw",
-    "when you are angry, you look like a cushion",
+    "when you're cross, you look like a cushion",
     "you asked the river to wait a moment",
-    "i missed you. my next pebble will not",
+    "i missed you. my next pebble won't",
     "your snowman was a puddle from the start",
     "you read the map upside down and arrived",
     "a hen sat on you and you said nothing",
@@ -269,28 +302,28 @@ export const touch = {
   withName: (name: string, answer: string) => `${name} ${answer}`,
   /** By its character. */
   pat: {
-    calm: ["hums, very low.", "leans into your hand.", "does not even blink."],
-    restless: ["jumps, then glows.", "whirls once around itself.", "fizzes like soda."],
-    sociable: ["wants to tell everybody.", "asks you to do that again.", "sings half a song."],
+    calm: ["hums, very low.", "leans into your hand.", "doesn't even blink."],
+    restless: ["jumps, then glows.", "does a little twirl.", "fizzes like soda."],
+    sociable: ["wants to tell everyone.", "asks you to do that again.", "sings half a song."],
     shy: ["pretends not to have noticed.", "hides behind its own glow.", "likes it. tells no one."],
     sweet: ["gives you a long, warm look.", "thinks the world of you."],
     contrary: ["allows it. just this once.", "has an opinion about your hands."],
   },
   stroke: {
-    calm: ["hums so low that the windows hum too.", "has never been in a hurry. less now."],
-    shy: ["pretends not to like it. please go on.", "glows, and hopes that nobody saw."],
+    calm: ["hums so low the windows join in.", "was never in a hurry. even less so now."],
+    shy: ["pretends not to like it. please go on.", "glows, and hopes nobody saw."],
     proud: ["allows it. a little to the left.", "was going to ask for that. later."],
     lively: ["fizzes like soda.", "tickles you back. somehow."],
   },
   carry: {
     calm: ["lets itself be carried, like a cloud.", "sits where you put it. good spot."],
-    shy: ["holds on tight.", "checks that its house is still there."],
+    shy: ["holds on tight.", "checks its house is still there."],
     proud: ["would rather walk.", "thanks you for the lift. coldly."],
     lively: ["kicks. with what?", "wants to sit on the moon next."],
   },
   throw: {
-    calm: ["enjoyed the view.", "did not spill a drop of tea."],
-    shy: ["would like to be a stone for a while.", "did not scream. much."],
+    calm: ["enjoyed the view.", "didn't spill a drop of tea."],
+    shy: ["would like to be a stone for a while.", "didn't scream. much."],
     proud: ["landed on its feet. it has no feet.", "meant to do that."],
     lively: ["again! again!", "saw its own roof! it needs paint!"],
   },

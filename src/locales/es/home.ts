@@ -21,11 +21,11 @@ export const aura: typeof english.aura = {
   },
   both: (first, second) => `${first} y ${second}`,
   primary: (hue) =>
-    `Su color ${hue} viene de su alma y de su nombre. El cuerpo también lo tiene. Cuanto más sociable es un nara, más intenso es el color.`,
+    `El ${hue} le viene del alma y del nombre. Cuanto más sociable es un nara, más vivo es su color.`,
   secondary: (hue) =>
-    `Su color ${hue} viene de su carácter. A los naras amables les suele tocar un color cercano al primero, y a los tercos, el opuesto.`,
+    `El ${hue} le viene del carácter. Los naras amables suelen ir a juego, y los tercos, llevar la contraria.`,
   shift: (age) =>
-    `Los dos cambian un poco con la edad, como si los alumbrara una lámpara: cálida como una farola, o fría como la luna. El tinte crece durante 30 días seguidos, y empieza de nuevo después de dormir. El tuyo lleva despierto ${age}.`,
+    `Cuanto más tiempo pasa despierto un nara, más se tiñen sus colores: de luz cálida de farola o de luz fría de luna. El tuyo lleva despierto ${age}.`,
 };
 
 export const birth: typeof english.birth = {
@@ -48,7 +48,7 @@ const neighbours = (count: number): string => `${common.countInWords(count)} vec
 
 export const diary: typeof english.diary = {
   title: "Diario",
-  latest: "Últimos sucesos",
+  latest: "Lo último",
   today: "Hoy",
   yesterday: "Ayer",
   earlierDay: (ms) => dates.dateWithWeekday(ms).replace(/^./, (first) => first.toUpperCase()),
@@ -61,15 +61,15 @@ export const diary: typeof english.diary = {
       many: (count) => `${neighbours(count)} dicen hola`,
       detail: "y saluda",
     },
-    "hey-there": {
-      one: (name) => `${name} está aquí`,
-      many: (count) => `han llegado ${neighbours(count)}`,
-      detail: "una silla más",
+    arrival: {
+      one: (name) => `${name} llega de visita`,
+      many: (count) => `llegan ${neighbours(count)}`,
+      detail: "que traigan otra silla",
     },
-    chau: {
+    goodbye: {
       one: (name) => `${name} se va a dormir`,
       many: (count) => `${neighbours(count)} se van a dormir`,
-      detail: "hasta luego",
+      detail: "dulces sueños",
     },
   },
   byYou: {

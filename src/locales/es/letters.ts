@@ -49,11 +49,12 @@ export const letters: typeof english.letters = {
 };
 
 export const friendNews: typeof english.friendNews = {
-  accepted: (name) => ({ text: `${name} ha aceptado`, detail: "ahora son amigos" }),
-  letter: (name) => `${name} te ha escrito`,
-  read: "léela de nuevo, o responde",
-  wave: "y piensa en ti",
-  myTurn: (name) => ({ text: `${name} ha elegido una mano`, detail: "te toca" }),
+  accepted: (name) => ({ text: `${name} dijo que sí`, detail: "ya son amigos" }),
+  letter: (name) => `${name} te escribió`,
+  sealed: "aún sin abrir",
+  read: "vuelve a leerla o responde",
+  wave: "se acuerda de ti",
+  myTurn: (name) => ({ text: `${name} ya jugó`, detail: "te toca" }),
   pats: (count) => ({
     text: count === 1 ? "Una visita te acarició" : `${count} visitas te acariciaron`,
     detail: "al pasar por aquí",

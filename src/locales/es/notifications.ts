@@ -1,31 +1,29 @@
 import type * as english from "../en/notifications.ts";
 
 export const notifications: typeof english.notifications = {
-  offer: "¿Quieres que tu nara te avise cuando te escriba un amigo?",
+  offer: "¿Te avisamos cuando te escriba un amigo?",
   turnOn: "Sí, avísame",
   decline: "No, gracias",
   close: "Cerrar",
   label: "Notificaciones",
-  meaning: "De cartas, jugadas y nuevos amigos. Nunca el texto.",
+  meaning: "De cartas, partidas y nuevos amigos. Nunca muestran lo que dice una carta.",
   obstacles: {
-    "not-installed":
-      "Para saber cuándo te escribe un amigo, pon primero a tu nara en la pantalla de inicio.",
-    unsupported: "Este navegador no puede mostrar notificaciones de esta página.",
-    denied:
-      "Este navegador bloquea las notificaciones de esta página. Puedes permitirlas en sus ajustes.",
-    "no-server": "Las notificaciones necesitan conexión con un servidor que las admita.",
+    "not-installed": "Para recibir notificaciones, añade primero tu nara a la pantalla de inicio.",
+    unsupported: "Este navegador no admite notificaciones.",
+    denied: "Las notificaciones están bloqueadas. Puedes permitirlas en los ajustes del navegador.",
+    "no-server": "Las notificaciones no están disponibles ahora.",
   },
-  overQuota: "El servidor no puede añadir este dispositivo ahora. Tu nara lo intentará más tarde.",
+  overQuota: "No se pudo añadir este dispositivo. Lo intentaremos más tarde.",
   notAllowed: "No has permitido las notificaciones, así que siguen desactivadas.",
-  failed: "Este navegador no pudo activar las notificaciones. Inténtalo de nuevo en un minuto.",
+  failed: "No se pudieron activar las notificaciones. Inténtalo de nuevo en un minuto.",
   titles: {
     letter: (friend) => `Una carta de ${friend}`,
-    move: (friend) => `${friend} ha hecho una jugada`,
-    accepted: (friend) => `${friend} ha aceptado tu invitación`,
+    move: (friend) => `${friend} ya jugó`,
+    accepted: (friend) => `${friend} aceptó tu invitación`,
   },
   bodies: {
-    letter: "Está sellada: solo tú puedes leerla.",
-    move: "En la partida de piedra, papel o tijera.",
+    letter: "Toca para abrirla.",
+    move: "Piedra, papel o tijera…",
     accepted: "Ya son amigos.",
   },
 };

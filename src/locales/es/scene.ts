@@ -7,10 +7,14 @@ const says = (who: english.Who, verb: string): string =>
   who === null ? `${verb}s` : `${who} ${verb}`;
 const postcardOf = (who: english.Who): string =>
   who === null ? "tu postal" : `la postal de ${who}`;
+const tease = (actor: english.Who, target: english.Who): string =>
+  target === null
+    ? `${says(actor, "te hace")} una broma`
+    : `${says(actor, "le hace")} una broma a ${target}`;
 const neighbours = (count: number): string => `${countInWords(count)} vecinos`;
 
 export const scene: typeof english.scene = {
-  introduction: "Este es tu nara. Tócalo.",
+  introduction: "Este es tu nara. Acarícialo.",
   whatIsNara: "¿Qué es un nara?",
   tomorrow: {
     seed: "Tu nara tiene una semilla. Brota mañana.",
@@ -32,50 +36,47 @@ export const scene: typeof english.scene = {
   trendExplanation: "Ese gorro es una moda. Los naras se copian.",
   hill: "En la colina",
   onHill: (name) => `${name}, en la colina`,
-  ownIdea: (actor, target) =>
-    `${actor} ${target === null ? "te hace una broma" : `le hace una broma a ${target}`}, por su cuenta`,
   sentences: {
-    greets: ({ actor }) => `${says(actor, "dice")} hola`,
-    arrives: ({ actor }) => (actor === null ? "te conectas" : `${actor} se conecta`),
-    leaves: ({ actor }) => (actor === null ? "dices chau y te vas" : `${actor} dice chau y se va`),
-    teases: ({ actor, target }) =>
-      target === null
-        ? `${says(actor, "te hace")} una broma`
-        : `${says(actor, "le hace")} una broma a ${target}`,
-    waves: ({ actor, target }) =>
+    howdy: (actor) => `${says(actor, "dice")} hola`,
+    arrival: (actor) => `${says(actor, "llega")} de visita`,
+    goodbye: (actor) => (actor === null ? "te vas a dormir" : `${actor} se va a dormir`),
+    restart: (actor) => `${says(actor, "despierta")} de la siesta`,
+    missing: (actor) => `hace rato que nadie sabe de ${actor ?? "ti"}`,
+    tease,
+    ownIdea: (actor, target) => `${tease(actor, target)}, por su cuenta`,
+    wave: (actor, target) =>
       target === null ? says(actor, "te saluda") : `${says(actor, "saluda")} a ${target}`,
-    answersPostcard: ({ actor, target }) => `${says(actor, "responde")} a ${postcardOf(target)}`,
-    stampsPostcard: ({ actor, target }) => `${says(actor, "sella")} ${postcardOf(target)}`,
-    postcardReturns: ({ target }) => `${postcardOf(target)} vuela a casa`,
-    myPostcardTravels: () => "tu postal viaja de nara en nara…",
-    myPostcardReturns: ({ stamps }) =>
-      `tu postal ya está en casa, con ${stamps === 1 ? "un sello" : `${countInWords(stamps)} sellos`}`,
-    postcardPassesMe: ({ actor }) => `llevas ${postcardOf(actor)} a su próxima parada`,
-    postcardNamesMe: ({ actor }) => `${postcardOf(actor)} te menciona`,
-    keepsNote: ({ actor, target }) =>
-      target === null
-        ? `${says(actor, "guarda")} bien tu nota`
-        : `${says(actor, "guarda")} bien la nota de ${target}`,
-    wakes: ({ target }) => `${target ?? "tu nara"} despierta de la siesta`,
-    isMissing: ({ target }) => `hace rato que nadie sabe de ${target ?? "tu nara"}`,
-    checkpoint: ({ target, ageMs }) =>
-      `los vecinos acuerdan: ${target === null ? "tu nara estuvo" : `${target} ha estado`} despierto ${age(ageMs)}`,
-    gameBegins: ({ actor }) => `tu nara y ${actor ?? "otro"} juegan piedra, papel o tijera…`,
-    gameWon: ({ actor }) => `tu nara vence a ${actor ?? "otro"} en piedra, papel o tijera`,
-    gameLost: ({ actor }) => `${says(actor, "vence")} a tu nara en piedra, papel o tijera`,
-    gameDrawn: ({ actor }) => `tu nara y ${actor ?? "otro"} empatan en piedra, papel o tijera`,
-    joinsTrend: ({ actor }) => `${says(actor, "sigue")} una moda nueva`,
-    leavesTrend: ({ actor }) => `${says(actor, "deja")} de seguir una moda`,
-    sendsLetter: ({ actor }) => `${says(actor, "te envía")} una carta`,
-    bringsZine: ({ actor }) => `${says(actor, "te trae")} noticias`,
+    stamp: (actor, target) => `${says(actor, "responde")} a ${postcardOf(target)}`,
+    "postcard-hop": (actor, target) => `${says(actor, "sella")} ${postcardOf(target)}`,
+    "postcard-end": (_carrier, target) => `${postcardOf(target)} vuela a casa`,
+    postcardTravels: "tu postal va de mano en mano…",
+    postcardHome: (stamps) =>
+      `tu postal ha vuelto, con ${stamps === 1 ? "un sello" : `${countInWords(stamps)} sellos`}`,
+    postcardCarried: (writer) => `haces circular ${postcardOf(writer)}`,
+    postcardNamesMe: (writer) => `${postcardOf(writer)} te menciona`,
+    "note-kept": (actor, target) =>
+      `${says(actor, "guarda")} bien ${target === null ? "tu nota" : `la nota de ${target}`}`,
+    checkpoint: (actor, uptimeMs) =>
+      `es oficial: ${actor ?? "tu nara"} lleva despierto ${age(uptimeMs)}`,
+    game: {
+      begins: (other, isUser) =>
+        `${isUser ? "juegas" : "tu nara juega"} a piedra, papel o tijera con ${other}…`,
+      won: (other, isUser) => `${isUser ? "le ganas" : "tu nara le gana"} la partida a ${other}`,
+      lost: (other, isUser) =>
+        isUser ? `${other} te gana la partida` : `${other} le gana la partida a tu nara`,
+      drawn: (other, isUser) => `${isUser ? "empatas" : "tu nara empata"} con ${other}`,
+    },
+    joinsTrend: (actor) => `${actor} estrena estilo`,
+    leavesTrend: (actor) => `${actor} se ha cansado de esa moda`,
+    letter: (actor) => `${says(actor, "te envía")} una carta`,
+    zine: (actor) => `${says(actor, "te trae")} un chisme`,
   },
   crowds: {
     greet: () => "los vecinos vienen a verte",
-    arrive: (count) => `${neighbours(count)} se conectan`,
-    leave: (count) => `${neighbours(count)} dicen chau y se van`,
+    arrive: (count) => `${neighbours(count)} llegan de visita`,
+    leave: (count) => `${neighbours(count)} se van a dormir`,
     answerPostcard: (count) => `${neighbours(count)} responden a una postal`,
     stampPostcard: (count) => `${neighbours(count)} sellan una postal`,
-    joinTrend: (count) => `${neighbours(count)} siguen una moda nueva`,
   },
   spoken: {
     greeting: {
@@ -84,7 +85,12 @@ export const scene: typeof english.scene = {
       proud: ["ah, eres tú.", "yo llegué antes.", "un placer."],
       lively: ["¡¡hola!!", "¡buenas, buenas!", "¡hurra!"],
     },
-    answer: { calm: "mm.", shy: "¡…!", proud: "puedes quedarte.", lively: "¡hola! ¡hola!" },
+    answer: {
+      calm: ["mm.", "buenas tardes. o lo que sea."],
+      shy: ["¡…!", "…cuánta gente"],
+      proud: ["puedes quedarte.", "de uno en uno, por favor."],
+      lively: ["¡hola! ¡hola!", "¡¡visitas!!"],
+    },
     teased: {
       calm: [
         "ajá.",
@@ -187,19 +193,48 @@ export const scene: typeof english.scene = {
     drawn: ["deja de copiarme", "pensamos igual", "¿ganamos los dos?"],
     return: {
       calm: ["ahí estás.", "ah. tú.", "te guardé el sitio."],
-      shy: ["…volviste", "…no te esperaba", "…ay, qué bien"],
-      proud: ["por fin.", "me extrañaste.", "casi ni lo noté."],
-      lively: ["¡tú! ¡eres tú!", "¡¡volviste!!", "¡al fin! ¡hola!"],
+      shy: ["…¡ah! hola", "…no te esperaba", "…ay, qué bien"],
+      proud: ["ya puedes admirarme.", "me extrañaste.", "casi ni lo noté."],
+      lively: ["¡tú! ¡eres tú!", "¡¡volviste!!", "¡hola! ¡adivina qué!"],
     },
-    parting: { calm: "chau.", shy: "…chau", proud: "me vas a extrañar", lively: "¡chau! ¡chau!" },
+    parting: {
+      calm: ["chau.", "por hoy ya está bien."],
+      shy: ["…chau", "…que descanses"],
+      proud: ["me vas a extrañar", "no habrá bis."],
+      lively: ["¡chau! ¡chau!", "¡a la cama, corriendo!"],
+    },
     writtenBy: (writer) => `de ${writer}`,
-    gotLetter: "¡una carta! ¡para mí!",
-    waking: "…¿qué día es hoy?",
+    gotLetter: ["¡una carta! ¡para mí!", "uy, una carta", "¡una carta de verdad!"],
+    waking: ["…¿qué día es hoy?", "solo descansaba la vista", "cinco minutitos más"],
     habits: {
-      doze: "zzz",
-      hum: "♪ la la la",
-      stretch: "*bostezo*",
-      "look-at-the-sky": "oh, allá arriba",
+      doze: [
+        "zzz",
+        "zzz… sopa… zzz",
+        "no duermo. pienso",
+        "una oveja. suficiente",
+        "mmm. colina calentita",
+      ],
+      hum: [
+        "♪ la la la",
+        "♪ tarará, tarará",
+        "♪ no sé qué de la luna",
+        "¿cómo seguía?",
+        "♪ pom pom pom",
+      ],
+      stretch: [
+        "*bostezo*",
+        "casi me toco los pies",
+        "ejercicio de hoy: hecho",
+        "ya soy más alto",
+        "*crac*",
+      ],
+      "look-at-the-sky": [
+        "oh, allá arriba",
+        "esa se parece a mí",
+        "¿quién ordena todo eso?",
+        "sigue ahí arriba. bien",
+        "cuánto cielo",
+      ],
     },
   },
 };
@@ -213,9 +248,9 @@ export const jokes: typeof english.jokes = {
     "un pájaro me preguntó si ya maduraste",
     "saludaste a tu reflejo. dos veces",
     "me gusta tu forma. ¿ya está terminada?",
-    "perdiste un duelo de miradas. sin tener ojos",
+    "perdiste un duelo de miradas. con una patata",
     "hasta el musgo te pide que te des prisa",
-    "eres mi nara favorito. conozco a pocos",
+    "eres mi nara favorito. salgo poco",
     "tu piedra mascota se ha escapado",
     "susurras como un piano al caer",
     "te vi tropezar con una sombra",
@@ -254,11 +289,7 @@ export const touch: typeof english.touch = {
   withName: (name, answer) => `${name} ${answer}`,
   pat: {
     calm: ["tararea, muy bajito.", "se acurruca en tu mano.", "ni siquiera parpadea."],
-    restless: [
-      "da un salto y se ilumina.",
-      "da una vuelta sobre sí mismo.",
-      "burbujea como un refresco.",
-    ],
+    restless: ["da un salto y se ilumina.", "hace una pirueta.", "burbujea como un refresco."],
     sociable: [
       "quiere contárselo a todo el mundo.",
       "te pide que lo hagas otra vez.",

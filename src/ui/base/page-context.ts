@@ -20,6 +20,7 @@ import { type LastLooks, readLastLooks } from "./last-looks.ts";
 import { createNames, type NaraNames } from "./names.ts";
 import { createNaraClient, type NaraClient, type NaraConnection } from "./nara-client.ts";
 import { createPageValues, type PageValues } from "./page-values.ts";
+import { createRecentLines, type RecentLines } from "./recent-lines.ts";
 import { loadResidentLines } from "./resident-lines.ts";
 import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.ts";
 
@@ -29,6 +30,8 @@ export interface PageContext {
   readonly catalogue: Catalogue;
   readonly rememberedPeople: readonly RememberedPerson[];
   readonly creatures: Creatures;
+  /** It outlives the scene, which is rebuilt on each return to Home. */
+  readonly recentLines: RecentLines;
   readonly startQueue: StartQueue;
   /** How my nara looked before this page was loaded. Undefined at the first visit. */
   readonly lastLooks: LastLooks | undefined;
@@ -102,6 +105,7 @@ export const createPageContext = (host: NaraConnection, catalogue: Catalogue): P
     rememberedPeople: people,
     catalogue: { ...catalogue, jokes },
     creatures: createCreatures(window, createLandscapeMotion(document)),
+    recentLines: createRecentLines(client.nowMs),
     // Only the first visit may wait. Later visits show the stored colours immediately.
     startQueue: createStartQueue(betweenFrames(window, lastLooks === undefined)),
     lastLooks,

@@ -2,9 +2,37 @@
 
 import { quip } from "../../nara/events/quips.ts";
 import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
-import type { SceneName } from "../features/scene/scenes.ts";
+import { withDelta } from "../../worker/protocol.ts";
+import { listActivities } from "../base/activity.ts";
+import { hasScene, type News } from "../features/scene/scenes.ts";
 import { sampleFriend } from "./sample-friends.ts";
-import { sampleNeighbour } from "./sample-view.ts";
+import { sampleNeighbour, sampleView } from "./sample-view.ts";
+
+/** The kind of a timeline entry and its action, or the name of another change of the view. */
+export const sampleNames = [
+  "howdy",
+  "hey-there",
+  "chau",
+  "social tease",
+  "social wave",
+  "social stamp",
+  "social journey-pass",
+  "social journey-complete",
+  "social stash-stored",
+  "observation restart",
+  "observation MISSING",
+  "checkpoint",
+  "game won",
+  "game lost",
+  "game drawn",
+  "trend join",
+  "trend leave",
+  "postcard-home",
+  "postcard-passes",
+  "letter",
+  "zine",
+] as const;
+export type SampleName = (typeof sampleNames)[number];
 
 const stamps = ["🌟", "🎉", "🚀", "💫", "🌈", "🌸"];
 const icons: Readonly<Record<string, string>> = { game: "✂️", trend: "🎩", social: "💌" };
@@ -12,7 +40,7 @@ let played = 0;
 
 /** @param isMine it happens to my nara, if that is possible */
 export const sampleNews = (
-  name: SceneName,
+  name: SampleName,
   view: NaraView,
   nowMs: number,
   isMine = true,
@@ -41,7 +69,7 @@ export const sampleNews = (
       signature: "",
       atMs: nowMs,
     }));
-    const card = { id: `card-${played}`, message: "who has my umbrella?", hops };
+    const card = { id: `card-${played}`, message: `who has my umbrella? (${played})`, hops };
     const { home, carriedCards } = view.postcards;
     const change =
       name === "postcard-home"
@@ -75,6 +103,25 @@ export const sampleNews = (
     isMine: isNote || target === me.name,
   };
   return { timeline: [entry] };
+};
+
+/** A view with neighbours, in which nothing has happened yet. */
+export const quietView = (nowMs: number): NaraView => {
+  const view = sampleView(8, nowMs);
+  return {
+    ...view,
+    timeline: [],
+    postcards: { ...view.postcards, home: [], carriedCards: [] },
+    friends: { ...view.friends, news: [], pats: [] },
+  };
+};
+
+/** The news that a sample adds to a quiet view, and the view afterwards. */
+export const playedNews = (name: SampleName, quiet: NaraView, isMine = true) => {
+  const view = withDelta(quiet, sampleNews(name, quiet, quiet.me.lastStartAtMs, isMine));
+  const news: News | undefined = listActivities(view).findLast(hasScene);
+  if (news === undefined) throw new Error(`the sample "${name}" has no scene`);
+  return { news, view };
 };
 
 /** Two changes: friends fill the hill, and then a stranger teases another one. */

@@ -7,9 +7,8 @@ import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
 import { withDelta } from "../../worker/protocol.ts";
 import { App } from "../app/app.tsx";
 import { preferredLanguage, translateDocument } from "../base/page-language.ts";
-import { sceneNameOf, scenes } from "../features/scene/scenes.ts";
 import { createFakeHost, runningState } from "./fake-host.ts";
-import { sampleFarNews, sampleNews } from "./sample-news.ts";
+import { sampleFarNews, sampleNames, sampleNews } from "./sample-news.ts";
 
 const asked = new URLSearchParams(location.search);
 for (const flag of ["birth-shown", "name-asked"]) localStorage.setItem(`nara-tab:${flag}`, "yes");
@@ -39,7 +38,6 @@ const send = (changesOf: (view: NaraView) => readonly NaraViewDelta[]): void => 
   }
 };
 
-const names = Object.keys(scenes).flatMap((name) => sceneNameOf(name) ?? []);
 const choice = document.querySelector("#choice");
 if (choice !== null) {
   render(
@@ -53,7 +51,7 @@ if (choice !== null) {
           />{" "}
           with my nara
         </label>
-        {names.map((name) => (
+        {sampleNames.map((name) => (
           <button
             type="button"
             onClick={() => send((view) => [sampleNews(name, view, Date.now(), isMine)])}

@@ -12,7 +12,7 @@ import { gameResult } from "../../features/game/game-result.ts";
 import { troublesOf } from "../../features/home/plaza-warnings.ts";
 import { teaseResult } from "../../features/neighbours/profile/deed-results.ts";
 import { createScenePlayer } from "../../features/scene/scene-player.ts";
-import { isResultOfMyAction, isUrgent, type News } from "../../features/scene/scenes.ts";
+import { isAddressedTo, type News } from "../../features/scene/scenes.ts";
 import { touchAnswer } from "../../features/scene/touch-answer.ts";
 import * as shown from "./shown-in-village.ts";
 import "./readers.css";
@@ -53,7 +53,7 @@ export const Readers = (props: ReadersProps) => {
   const onScene = (crowd: readonly News[]): void => {
     setPlayed(crowd);
     if (!isChosenHere() || answer.busy()) return;
-    if (crowd.some((one) => isUrgent(one, me.name) || (one.isMine && answer.text() === "")))
+    if (crowd.some((one) => isAddressedTo(one, me.name) || (one.isMine && answer.text() === "")))
       answer.show(sentence());
   };
   const startPlayer = () =>
@@ -65,7 +65,7 @@ export const Readers = (props: ReadersProps) => {
       waitsForOwnScene: () => false,
       keptName: chosenName,
       shownPartOf: shown.shownPartOf,
-      isAwaited: (news) => isResultOfMyAction(news, me.name, chosenName()),
+      isPerson: shown.isReader,
       onScene,
     });
   const showsOthers = createMemo(() => !props.areOthersHidden);
@@ -246,7 +246,7 @@ function createActions(chosenName: () => string, answer: CommandAnswer) {
       answer.send(
         () => client.ask("wave", [name]),
         // All readers are on the plaza, so the wave arrives at once.
-        () => scene.sentences.waves({ actor: null, target: name, stamps: 0, ageMs: 0 }),
+        () => scene.sentences.wave(null, name),
       ),
     tease: (name = chosenName()) =>
       answer.send(

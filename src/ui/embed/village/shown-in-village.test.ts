@@ -1,19 +1,19 @@
 import { expect, test } from "vitest";
 import { village as villageTexts } from "../../../locales/en/embed.ts";
 import { scene as sceneTexts } from "../../../locales/en/scene.ts";
-import type { SocialPayload } from "../../../nara/events/social.ts";
-import { describeEvent, newSyncEvent, type SyncEvent } from "../../../nara/events/sync-event.ts";
-import { lineOf } from "../../../nara/view/event-entries.ts";
-import { newsOf } from "../../features/scene/read-news.ts";
-import { isResultOfMyAction, type News, sceneNameOf, scenes } from "../../features/scene/scenes.ts";
+import type { News } from "../../features/scene/scenes.ts";
+import { playedNews, quietView, sampleNames } from "../../testing/sample-news.ts";
 import { sampleNeighbour, sampleView } from "../../testing/sample-view.ts";
 import { hereText, neighboursIn, newsIn, readersFirst, shownPartOf } from "./shown-in-village.ts";
 
 const nowMs = 1e12;
 const view = sampleView(0, nowMs);
 const howdy: News = {
-  ...{ name: "howdy", actor: "calm-fox-042", target: "", isMine: true },
-  ...{ atMs: nowMs - 1000, eventId: "", words: "", icon: "" },
+  type: "howdy",
+  id: "",
+  atMs: nowMs - 1000,
+  actor: "calm-fox-042",
+  isMine: true,
 };
 
 test("a village shows no names that somebody chose", () => {
@@ -23,38 +23,32 @@ test("a village shows no names that somebody chose", () => {
   expect(neighboursIn({ neighbours }).map(({ name }) => name)).toEqual(["calm-fox-042"]);
   expect(shownPartOf(howdy)).toEqual(howdy);
   expect(shownPartOf({ ...howdy, actor: "buy-pills-042" })).toBeUndefined();
-  expect(shownPartOf({ ...howdy, name: "social wave", target: "buy-pills-042" })).toBeUndefined();
+  expect(shownPartOf({ ...howdy, type: "wave", target: "buy-pills-042" })).toBeUndefined();
 });
 
-test("a reader only waits for the results of its own actions", () => {
-  const [me, chosen] = ["shy-owl-007", howdy.actor];
-  const isAwaited = (name: News["name"], actor: string, target = "") =>
-    isResultOfMyAction({ ...howdy, name, actor, target }, me, chosen);
-  expect(isAwaited("game won", chosen)).toBe(true);
-  expect(isAwaited("social wave", me, chosen)).toBe(true);
-  expect(isAwaited("social tease", me, chosen)).toBe(true);
-  expect(isAwaited("howdy", chosen)).toBe(false);
-  expect(isAwaited("social tease", chosen, me)).toBe(false);
-  expect(isAwaited("game won", "bold-cat-001")).toBe(false);
-});
-
-test("a village plays a tease without its reason", () => {
-  const payload: Partial<SocialPayload> = {
-    ...{ type: "tease", actor: "calm-fox-042", target: "calm-owl", reason: "buy pills" },
+test("a village plays a tease without its joke", () => {
+  const tease: News = {
+    ...howdy,
+    type: "tease",
+    target: "calm-owl",
+    joke: "buy pills",
+    isOwnIdea: true,
   };
-  const event = newSyncEvent("social", 1n, payload) as SyncEvent;
-  const line = { ...describeEvent(event), ...lineOf(event, "calm-owl") };
-  const news = newsOf({ ...line, id: "", atMs: nowMs, signed: true }, "calm-owl") as News;
-  expect(news.words).toBe("buy pills");
-  expect(shownPartOf(news)?.name).toBe("social tease");
-  expect(JSON.stringify(shownPartOf(news))).not.toContain("pills");
+  expect(shownPartOf(tease)).toEqual({ ...tease, joke: "" });
 });
 
 test("a village plays no trends, postcards or other scenes with what somebody wrote", () => {
-  const names = Object.keys(scenes).flatMap((name) => sceneNameOf(name) ?? []);
-  expect(names.filter((name) => shownPartOf({ ...howdy, name }))).toEqual([
-    ...["howdy", "hey-there", "chau", "social tease", "social wave"],
-    ...["game won", "game lost", "game drawn"],
+  const shownTypes = sampleNames.flatMap((name) => {
+    const { news } = playedNews(name, quietView(nowMs));
+    return shownPartOf({ ...news, actor: howdy.actor, target: "calm-owl" })?.type ?? [];
+  });
+  expect([...new Set(shownTypes)]).toEqual([
+    "howdy",
+    "arrival",
+    "goodbye",
+    "tease",
+    "wave",
+    "game",
   ]);
 });
 

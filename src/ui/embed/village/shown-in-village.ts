@@ -5,15 +5,8 @@ import type { GameResult } from "../../../nara/services/rock-paper-scissors/game
 import type { NeighbourView } from "../../../nara/view/view.ts";
 import type { NaraView } from "../../../nara/view/view-parts.ts";
 import { isGeneratedName, isVillageResidentName } from "../../../worker/generated-names.ts";
-import { gameOf } from "../../features/game/game-result.ts";
 import { outdatedAfterMs } from "../../features/scene/scene-queue.ts";
-import {
-  type News,
-  narasIn,
-  type PlayName,
-  sceneOf,
-  sentenceOf,
-} from "../../features/scene/scenes.ts";
+import { type News, narasIn, sentenceOf } from "../../features/scene/scenes.ts";
 
 type VillageTexts = Catalogue["village"];
 
@@ -37,20 +30,26 @@ export const hereText = (texts: VillageTexts, neighbours: readonly NeighbourView
 export const readersFirst = (naras: readonly NeighbourView[]): readonly NeighbourView[] =>
   naras.toSorted((one, other) => Number(isReader(other.name)) - Number(isReader(one.name)));
 
-/** All other plays show what somebody wrote, such as a trend or a postcard, or need a landscape. */
-const shownPlays: readonly PlayName[] = ["greet", "arrive", "leave", "tease", "wave", "game"];
+/** All other scenes show what somebody wrote, such as a trend or a postcard, or need a landscape. */
+const shownTypes: readonly News["type"][] = [
+  "howdy",
+  "arrival",
+  "goodbye",
+  "tease",
+  "wave",
+  "game",
+];
 
-/** What a village plays of a piece of news; undefined for nothing. The words of a tease can be any text. */
-export const shownPartOf = (news: News): News | undefined =>
-  shownPlays.includes(sceneOf(news).play) && narasIn(news).every(isShownName)
-    ? { ...news, words: "" }
-    : undefined;
+/** What a village plays of a piece of news; undefined for nothing. The joke of a tease can be any text. */
+export const shownPartOf = (news: News): News | undefined => {
+  const isShown = shownTypes.includes(news.type) && narasIn(news).every(isShownName);
+  if (!isShown || news.mail !== undefined) return undefined;
+  return news.type === "tease" ? { ...news, joke: "" } : news;
+};
 
 /** Undefined if the news is not about a game. */
-export const gameIn = ({ name, actor, icon }: News): GameResult | undefined => {
-  const [kind, action = ""] = name.split(" ");
-  return kind === "game" ? gameOf({ about: actor, icon, action }) : undefined;
-};
+export const gameIn = (news: News): GameResult | undefined =>
+  news.type === "game" ? news.game : undefined;
 
 /** The sentence of a scene. Unlike the first screen, a village does not speak of neighbours. */
 export const sentenceIn = (

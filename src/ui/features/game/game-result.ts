@@ -3,22 +3,7 @@
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { Hand } from "../../../nara/base/hands.ts";
 import type { GameResult } from "../../../nara/services/rock-paper-scissors/games-view.ts";
-import type { TimelineEntry } from "../../../nara/view/view.ts";
 import { compareHands, handIcons, hands } from "../../../worker/protocol.ts";
-
-/** The game that a line of the timeline tells of. The result and my hand say which the other one was. */
-export const gameOf = ({
-  about,
-  icon,
-  action,
-}: Pick<TimelineEntry, "about" | "icon" | "action">): GameResult => {
-  const mine = handOf(icon) ?? "rock";
-  return gameWith(
-    about,
-    mine,
-    hands.find((hand) => compareHands(mine, hand) === action),
-  );
-};
 
 export const handOf = (icon: string): Hand | undefined =>
   hands.find((hand) => handIcons[hand] === icon);

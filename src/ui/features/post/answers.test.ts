@@ -6,23 +6,21 @@ const card = (id: string, atMs: number, ...carriers: string[]) => ({
   hops: carriers.map((nara) => ({ nara, atMs, stamp: "🌟", signature: "" })),
 });
 const cards = [card("new", 200, "ann"), card("old", 100, "ann", "bob")];
-const answer = (actor: string, atMs: number, target = "me", action = "stamp") => ({
-  ...{ actor, atMs, target, action },
-  icon: "🌈",
-});
+const answer = (actor: string, atMs: number, target = "me", type: "stamp" | "wave" = "stamp") =>
+  ({ type, id: "", actor, atMs, target, isMine: true, stamp: "🌈" }) as const;
 
 test("an answer is shown with the latest postcard that its nara signed before it", () => {
-  const timeline = [answer("ann", 150), answer("ann", 250), answer("bob", 260)];
-  expect(answersAfter("old", cards, timeline, "me")).toEqual([timeline[0], timeline[2]]);
-  expect(answersAfter("new", cards, timeline, "me")).toEqual([timeline[1]]);
+  const activities = [answer("ann", 150), answer("ann", 250), answer("bob", 260)];
+  expect(answersAfter("old", cards, activities, "me")).toEqual([activities[0], activities[2]]);
+  expect(answersAfter("new", cards, activities, "me")).toEqual([activities[1]]);
 });
 
 test("waves, answers to others and answers from before the postcard are not shown", () => {
-  const timeline = [
+  const activities = [
     answer("bob", 150, "me", "wave"),
     answer("bob", 150, "ann"),
     answer("bob", 50),
     answer("cy", 150),
   ];
-  expect(answersAfter("old", cards, timeline, "me")).toEqual([]);
+  expect(answersAfter("old", cards, activities, "me")).toEqual([]);
 });

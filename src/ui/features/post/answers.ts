@@ -1,7 +1,8 @@
 /** Stamps that answer postcards. */
-import type { PostcardHome, TimelineEntry } from "../../../nara/view/view.ts";
+import type { PostcardHome } from "../../../nara/view/view.ts";
+import type { Activity, ActivityOf } from "../../base/activity.ts";
 
-export type Answer = Pick<TimelineEntry, "action" | "actor" | "target" | "atMs" | "icon">;
+export type Answer = ActivityOf<"stamp">;
 
 /**
  * An answer does not name its postcard. So it is shown with the latest one that its nara signed before
@@ -12,18 +13,20 @@ export type Answer = Pick<TimelineEntry, "action" | "actor" | "target" | "atMs" 
 export const answersAfter = (
   cardId: string,
   cards: readonly Pick<PostcardHome, "id" | "hops">[],
-  timeline: readonly Answer[],
+  activities: readonly Activity[],
   myName: string,
 ): readonly Answer[] =>
-  timeline.filter((answer) => answeredCardId(answer, cards, myName) === cardId);
+  activities
+    .filter((activity) => activity.type === "stamp")
+    .filter((answer) => answeredCardId(answer, cards, myName) === cardId);
 
 /** Finds the postcard that a stamp answers: my last one that the sender of the stamp had signed. Undefined if there is none. */
 export const answeredCardId = (
-  { action, actor, target, atMs }: Answer,
+  { actor, target, atMs }: Answer,
   cards: readonly Pick<PostcardHome, "id" | "hops">[],
   myName: string,
 ): string | undefined => {
-  if (action !== "stamp" || target !== myName) return undefined;
+  if (target !== myName) return undefined;
   return cards
     .flatMap(({ id, hops }) => hops.map((hop) => ({ id, hop })))
     .filter(({ hop }) => hop.nara === actor && hop.atMs <= atMs)

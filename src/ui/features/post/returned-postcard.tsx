@@ -3,6 +3,7 @@
 import { createMemo, For, Show } from "solid-js";
 import type { Aura, PostcardHome } from "../../../nara/view/view.ts";
 import type { CreatureLooks } from "../../../shared/creature/drawing.ts";
+import { listActivities } from "../../base/activity.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature/creature.tsx";
 import { NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
@@ -33,7 +34,7 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
     [client.view.me, ...client.view.neighbours].find((nara) => nara.name === name)?.aura;
   const hidden = (): number => props.card.hops.length - maxPostmarks;
   const answers = createMemo(() =>
-    answersAfter(props.card.id, props.ownCards, client.view.timeline, client.view.me.name),
+    answersAfter(props.card.id, props.ownCards, listActivities(client.view), client.view.me.name),
   );
   return (
     <li class="card-home">
@@ -61,10 +62,10 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
         <p class="help">
           {texts.answersAfter}
           <For each={answers()}>
-            {({ actor, icon }, at) => (
+            {({ actor, stamp }, at) => (
               <>
                 {at() === 0 ? " " : ", "}
-                <NaraName name={actor ?? ""} /> {icon}
+                <NaraName name={actor} /> {stamp}
               </>
             )}
           </For>

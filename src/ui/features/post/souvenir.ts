@@ -5,17 +5,12 @@
  */
 
 import type { GameResult } from "../../../nara/services/rock-paper-scissors/games-view.ts";
-import type {
-  Aura,
-  CheckpointView,
-  NaraLooks,
-  PostcardHome,
-  TimelineEntry,
-} from "../../../nara/view/view.ts";
+import type { Aura, CheckpointView, NaraLooks, PostcardHome } from "../../../nara/view/view.ts";
 import type { NaraView } from "../../../nara/view/view-parts.ts";
 import { handIcons } from "../../../worker/protocol.ts";
+import { type Activity, type ActivityOf, fromReturnedCard } from "../../base/activity.ts";
 import type { Souvenir } from "../../base/album.ts";
-import { gameOf, gameWith, handOf } from "../game/game-result.ts";
+import { gameWith, handOf } from "../game/game-result.ts";
 import { answeredCardId } from "./answers.ts";
 import { firstCharacter } from "./journey.ts";
 
@@ -42,43 +37,59 @@ export const postcardSouvenir = (card: PostcardHome, view: Seen): Souvenir => ({
 });
 
 /**
- * The stamps with which the person has answered postcards, and those that neighbours have answered with.
- * A neighbour must have signed the postcard, and only one of its answers is kept. So nobody can fill the album.
+ * The souvenirs among the activities: postcards that returned, games that the user played against a
+ * neighbour, and stamps. Games with friends are in their conversation.
  *
  * @param ownCards all known postcards of my nara
  */
-export const stampSouvenirs = (
+export const souvenirsIn = (
+  activities: readonly Activity[],
   ownCards: readonly PostcardHome[],
-  view: Seen & Pick<NaraView, "postcards" | "timeline">,
-): readonly Souvenir[] => {
-  const { me, postcards, timeline } = view;
-  const souvenirOf = (
-    cardId: string,
-    atMs: number,
-    text: string,
-    answer: StampAnswer,
-  ): Souvenir => ({
-    id: `stamp ${cardId} ${answer.from}`,
-    kind: "stamp",
-    nara: looksOf(me),
-    atMs,
-    sentAtMs: 0,
-    text,
-    marks: [markOf(answer.to, "💌", view), markOf(answer.from, answer.stamp, view)],
-  });
-  const given = postcards.carriedCards
-    .filter(({ answer }) => answer !== "")
-    .map(({ id, atMs, message, from, answer }) =>
-      souvenirOf(id, atMs, message, { from: me.name, to: from, stamp: answer }),
-    );
-  const received = timeline.flatMap((line) => {
-    const cardId = answeredCardId(line, ownCards, me.name);
-    const answer = { from: line.actor ?? "", to: me.name, stamp: line.icon };
+  view: Seen,
+): readonly Souvenir[] =>
+  activities.flatMap((activity) => {
+    const myName = view.me.name;
+    if (activity.type === "postcard-home") return postcardSouvenir(activity.card, view);
+    if (activity.type === "game")
+      return activity.isPlayedByUser && !activity.mail ? gameSouvenir(activity, view) : [];
+    if (activity.type === "postcard-carried") {
+      const { id, atMs, message, from, answer: stamp } = activity.card;
+      const answer = { from: myName, to: from, stamp };
+      return stamp === "" ? [] : stampSouvenir(id, atMs, message, answer, view);
+    }
+    if (activity.type !== "stamp") return [];
+    // Only one stamp counts per postcard and signer, so nobody can fill the album.
+    const cardId = answeredCardId(activity, ownCards, myName);
+    const answer = { from: activity.actor, to: myName, stamp: activity.stamp };
     // An answer does not name its postcard, so its souvenir quotes none.
-    return cardId === undefined ? [] : souvenirOf(cardId, line.atMs, "", answer);
+    return cardId === undefined ? [] : stampSouvenir(cardId, activity.atMs, "", answer, view);
   });
-  return [...given, ...received];
-};
+
+/** The nara forgets its games and postcards when it stops, but the album does not. */
+export const activitiesIn = (album: readonly Souvenir[], myName: string): readonly Activity[] =>
+  album.flatMap((souvenir): Activity | [] => {
+    const [card, game] = [postcardOf(souvenir), playedGameOf(souvenir)];
+    if (card !== undefined) return fromReturnedCard(card, myName);
+    if (game === undefined) return [];
+    const { id, atMs } = souvenir;
+    return { type: "game", id, atMs, actor: game.name, isMine: true, game, isPlayedByUser: true };
+  });
+
+const stampSouvenir = (
+  cardId: string,
+  atMs: number,
+  text: string,
+  answer: StampAnswer,
+  view: Seen,
+): Souvenir => ({
+  id: `stamp ${cardId} ${answer.from}`,
+  kind: "stamp",
+  nara: looksOf(view.me),
+  atMs,
+  sentAtMs: 0,
+  text,
+  marks: [markOf(answer.to, "💌", view), markOf(answer.from, answer.stamp, view)],
+});
 
 interface StampAnswer {
   readonly from: string;
@@ -96,18 +107,15 @@ export const stampAnswerOf = ({
     ? { from: other.nara, to: writer.nara, stamp: other.stamp }
     : undefined;
 
-/** Only these games become souvenirs. If a neighbour begins a game, my nara chooses the hand by itself. */
-export const gamesOfPerson = (timeline: readonly TimelineEntry[]): readonly TimelineEntry[] =>
-  timeline.filter(({ isChallenger }) => isChallenger);
-
-/** @param line tells of a game. */
-export const gameSouvenir = (line: TimelineEntry, view: Seen): Souvenir => {
-  const { name, mine, theirs } = gameOf(line);
+export const gameSouvenir = (
+  { atMs, game: { name, mine, theirs } }: Pick<ActivityOf<"game">, "atMs" | "game">,
+  view: Seen,
+): Souvenir => {
   return {
-    id: `game ${line.atMs} ${name}`,
+    id: `game ${atMs} ${name}`,
     kind: "game",
     nara: looksOf(view.me),
-    atMs: line.atMs,
+    atMs,
     sentAtMs: 0,
     text: "",
     marks: [

@@ -24,14 +24,17 @@ test("after the window became narrower, everybody stands on a place that exists"
 
 test("news is far away if it is between strangers and the hill is full", () => {
   const cast = withNaras([], ["fox", "owl"], 2);
-  const tease: News = {
-    ...{ name: "social tease", actor: "bear", target: "cat", isMine: false },
-    ...{ atMs: 0, eventId: "", words: "", icon: "" },
-  };
-  const isFar = (change: Partial<News>, places = 2): boolean =>
-    isFarAway({ ...tease, ...change }, cast, places, (name) => name === "friend");
+  const wave = {
+    type: "wave",
+    id: "",
+    atMs: 0,
+    actor: "bear",
+    target: "cat",
+    isMine: false,
+  } as const;
+  const isFar = (change: Partial<Pick<News, "actor" | "target" | "isMine">>, places = 2): boolean =>
+    isFarAway({ ...wave, ...change }, cast, places, (name) => name === "friend");
   expect(isFar({})).toBe(true);
-  expect(isFar({ name: "observation restart", actor: "fox" })).toBe(true);
   expect(isFar({}, 3)).toBe(false);
   expect(isFar({ target: "owl" })).toBe(false);
   expect(isFar({ actor: "friend" })).toBe(false);
@@ -48,12 +51,11 @@ test("those who act change places with those in the first places, unless they ar
 });
 
 test("only a nara on the hill says goodbye in a scene", () => {
-  const rest = { target: "", isMine: false, atMs: 0, eventId: "", words: "", icon: "" };
-  const isLeftOut = (name: News["name"], actor: string): boolean =>
-    isGoodbyeOfStranger({ name, actor, ...rest }, (one) => one === "fox");
-  expect(isLeftOut("chau", "owl")).toBe(true);
-  expect(isLeftOut("chau", "fox")).toBe(false);
-  expect(isLeftOut("hey-there", "owl")).toBe(false);
+  const isLeftOut = (type: "goodbye" | "arrival", actor: string): boolean =>
+    isGoodbyeOfStranger({ type, actor, id: "", atMs: 0, isMine: false }, (one) => one === "fox");
+  expect(isLeftOut("goodbye", "owl")).toBe(true);
+  expect(isLeftOut("goodbye", "fox")).toBe(false);
+  expect(isLeftOut("arrival", "owl")).toBe(false);
 });
 
 test("one or two naras in the sentence show their names", () => {

@@ -60,23 +60,20 @@ export const isFarAway = (
   places: number,
   hasGreetedMe: (name: string) => boolean,
 ): boolean => {
-  // The actor of an observation has only noticed what happened.
-  const names = news.name.startsWith("observation") ? [news.target] : narasIn(news);
   const isNear = (name: string): boolean =>
     hasGreetedMe(name) || cast.some((one) => one.name === name);
-  return !news.isMine && cast.length >= places && !names.some(isNear);
+  return !news.isMine && cast.length >= places && !narasIn(news).some(isNear);
 };
 
 /** The person has not seen this nara, so its goodbye is only told in the diary. */
 export const isGoodbyeOfStranger = (
-  { name, actor }: News,
+  { type, actor }: News,
   isOnHill: (name: string) => boolean,
-): boolean => name === "chau" && !isOnHill(actor);
+): boolean => type === "goodbye" && !isOnHill(actor);
 
 /** A friend does not leave the hill. It falls asleep there. */
-export const isDepartureOf = ({ name, actor, target }: News, friends: readonly string[]): boolean =>
-  (name === "chau" && friends.includes(actor)) ||
-  (name === "observation MISSING" && friends.includes(target));
+export const isDepartureOf = ({ type, actor }: News, friends: readonly string[]): boolean =>
+  (type === "goodbye" || type === "missing") && friends.includes(actor);
 
 /** More names would cover each other. */
 const maxNames = 2;

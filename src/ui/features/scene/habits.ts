@@ -4,7 +4,7 @@
  */
 
 import type { Mood, Temper } from "../../../shared/creature/face.ts";
-import type { LinePicker } from "./line-picker.ts";
+import type { RecentLines } from "../../base/recent-lines.ts";
 import type { Spoken } from "./scenes.ts";
 import type { Stage } from "./stage.ts";
 
@@ -34,15 +34,15 @@ export const playHabit = (
   habit: Habit,
   temper: Temper,
   spoken: Spoken,
-  nextOf: LinePicker,
+  recentLines: RecentLines,
 ): void => {
-  const words = habit === "notice-person" ? nextOf(spoken.return[temper]) : spoken.habits[habit];
+  const lines = habit === "notice-person" ? spoken.return[temper] : spoken.habits[habit];
   const { mood, frames } = ways[habit];
   stage.move(body, frames, { atMs: 0, lastsMs: movesMs });
   stage.feel(body, mood, { atMs: 0, lastsMs: habitLastsMs });
   // The sun or the moon stands at the upper right.
   if (habit === "look-at-the-sky") stage.look(body, { x: stage.width, y: 0 }, 0);
-  stage.say(body, words, { atMs: 0, lastsMs: habitLastsMs });
+  stage.say(body, recentLines.take(lines), { atMs: 0, lastsMs: habitLastsMs });
   stage.showOnlyAt(framesAtMs);
 };
 

@@ -1,8 +1,9 @@
 /** How each scene is played. Times are milliseconds from its beginning. */
 import type { Personality } from "../../../nara/view/view.ts";
 import { type Mood, type Temper, temperOf } from "../../../shared/creature/face.ts";
-import { compareHands, handIcons, hands } from "../../../worker/protocol.ts";
-import type { LinePicker } from "./line-picker.ts";
+import { handIcons } from "../../../worker/protocol.ts";
+import type { ActivityOf } from "../../base/activity.ts";
+import type { RecentLines } from "../../base/recent-lines.ts";
 import {
   arc,
   bows,
@@ -17,26 +18,37 @@ import {
   wavingHand,
   windUp,
 } from "./movements.ts";
-import { type News, type PlayName, postcardHomeAtMs, type Spoken, sceneOf } from "./scenes.ts";
+import { type News, postcardHomeAtMs, type routeOf, type Spoken, sceneOf } from "./scenes.ts";
 import { bodyRadius, type Point, type Stage, type Timing } from "./stage.ts";
 
 export interface Players {
   /** The name of my nara. */
   readonly me: string;
   readonly spoken: Spoken;
-  readonly nextOf: LinePicker;
+  readonly recentLines: RecentLines;
+  /** The text of the joke of a tease. */
+  jokeOf(joke: string): string;
+  shownName(name: string): string;
   personalityOf(name: string): Personality | undefined;
 }
 
-type Play = (stage: Stage, news: readonly [News, ...News[]], players: Players) => void;
+type Play<Type extends News["type"]> = (
+  stage: Stage,
+  news: readonly [ActivityOf<Type>, ...ActivityOf<Type>[]],
+  players: Players,
+) => void;
 
 /** Time that a nara needs to come onto the hill. */
 const entranceMs = 700;
 
-export const play = (stage: Stage, crowd: readonly News[], players: Players): void => {
-  const [first, ...others] = crowd;
-  if (first !== undefined) plays[sceneOf(first).play](stage, [first, ...others], players);
-};
+/** @param crowd news of one type */
+export function play<Type extends News["type"]>(
+  stage: Stage,
+  [first, ...others]: readonly ActivityOf<Type>[],
+  players: Players,
+): void {
+  if (first !== undefined) plays[first.type as Type](stage, [first, ...others], players);
+}
 
 /** News from far away: a shooting star for each piece, three at most. */
 export const playFarAway = (stage: Stage, count: number): void => {
@@ -55,8 +67,8 @@ export const playFarAway = (stage: Stage, count: number): void => {
   }
 };
 
-const plays: Readonly<Record<PlayName, Play>> = {
-  greet(stage, news, players) {
+const plays: { readonly [Type in News["type"]]: Play<Type> } = {
+  howdy(stage, news, players) {
     const mine = stage.body(players.me);
     const endMs = sceneOf(news[0]).lastsMs;
     news.forEach(({ actor }, at) => {
@@ -78,11 +90,14 @@ const plays: Readonly<Record<PlayName, Play>> = {
     if (mine === undefined) return;
     const temper = temperIn(players, players.me);
     bow(stage, mine, temper, 2300);
-    stage.say(mine, players.spoken.answer[temper], { atMs: 2600, lastsMs: 1900 });
+    stage.say(mine, players.recentLines.take(players.spoken.answer[temper]), {
+      atMs: 2600,
+      lastsMs: 1900,
+    });
     stage.feel(mine, "happy", { atMs: 2300, lastsMs: 2200 });
   },
 
-  arrive(stage, news) {
+  arrival(stage, news) {
     for (const { actor } of news) {
       const body = stage.body(actor);
       if (body === undefined) continue;
@@ -98,7 +113,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
     }
   },
 
-  leave(stage, news, players) {
+  goodbye(stage, news, players) {
     for (const { actor } of news) {
       const body = stage.body(actor);
       if (body === undefined) continue;
@@ -106,10 +121,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
       const isLeft = home.x < stage.centreOf(stage.body(players.me) ?? body).x;
       const edge = isLeft ? -body.offsetWidth : stage.width + body.offsetWidth;
       const away = moveTo({ x: edge - home.x, y: stage.scaled(-10) });
-      stage.say(body, players.spoken.parting[temperIn(players, actor)], {
-        atMs: 300,
-        lastsMs: 2200,
-      });
+      react(stage, players, actor, "parting", { atMs: 300, lastsMs: 2200 });
       stage.move(body, wave, { atMs: 300, lastsMs: 1600 });
       stage.move(body, [{ translate: "0 0" }, away, away], {
         // It is removed at the end of the scene, so it must not be back before.
@@ -120,13 +132,13 @@ const plays: Readonly<Record<PlayName, Play>> = {
     }
   },
 
-  tease(stage, [{ actor, target, words }], players) {
+  tease(stage, [{ actor, target, joke }], players) {
     const [teaser, teased] = [stage.body(actor), stage.body(target)];
     if (teaser === undefined || teased === undefined) return;
     const isMine = players.me === target;
     const [from, to] = [stage.centreOf(teaser), stage.centreOf(teased)];
-    const joke = { atMs: 300, lastsMs: 4000 };
-    stage.say(teaser, words, joke);
+    const telling = { atMs: 300, lastsMs: 4000 };
+    stage.say(teaser, players.jokeOf(joke), telling);
     stage.move(teaser, windUp, { atMs: 300, lastsMs: 900 });
     stage.look(teaser, to, 0);
     const flight = { atMs: 900, lastsMs: 800, easing: "linear" };
@@ -137,64 +149,78 @@ const plays: Readonly<Record<PlayName, Play>> = {
     stage.feel(teaser, "laughing", { atMs: hitMs, lastsMs: 2200 });
     stage.feel(teased, "startled", { atMs: hitMs - 300, lastsMs: 1200 });
     // It answers after the joke, because a phone has no room for both bubbles.
-    const answerMs = words === "" ? hitMs + 1300 : joke.atMs + joke.lastsMs;
+    const answerMs = joke === "" ? hitMs + 1300 : telling.atMs + telling.lastsMs;
     stage.feel(teased, moodAfter("teased", temper), { atMs: hitMs + 800, lastsMs: 4000 });
     react(stage, players, target, "teased", { atMs: answerMs, lastsMs: 2200 });
   },
 
-  "carry-postcard"(stage, [{ actor, target, icon }]) {
-    const carrier = stage.body(actor) ?? stage.body(target);
-    if (carrier === undefined) return;
-    const from = stage.centreOf(carrier);
-    const owner = stage.body(target);
-    const sky = { x: from.x + stage.scaled(300), y: stage.scaled(-60) };
-    const to = owner && owner !== carrier ? stage.centreOf(owner) : sky;
-    stage.move(carrier, hop, { atMs: entranceMs, lastsMs: 700 });
-    stage.add("postcard", icon, arc(from, to, stage.scaled(90)), {
-      atMs: entranceMs + 500,
-      lastsMs: 2600,
-    });
-  },
+  "postcard-hop": carryPostcard,
+  "postcard-end": carryPostcard,
 
   /** The stamp flies to the writer of the postcard. */
-  "answer-postcard"(stage, news, players) {
+  stamp(stage, news, players) {
     const [{ target }] = news;
     const writer = stage.body(target);
     if (writer === undefined) return;
     const flight = { atMs: entranceMs + 300, lastsMs: 1500 };
-    for (const { actor, icon } of news.filter((one) => one.target === target)) {
+    for (const { actor, stamp } of news.filter((answer) => answer.target === target)) {
       const reader = stage.body(actor);
       if (reader === undefined) continue;
       stage.move(reader, hop, { atMs: entranceMs, lastsMs: 700 });
       const path = arc(stage.centreOf(reader), stage.centreOf(writer), stage.scaled(110));
-      stage.add("sign", icon, path, flight);
+      stage.add("sign", stamp, path, flight);
     }
     const arrivalMs = flight.atMs + flight.lastsMs;
     stage.move(writer, hop, { atMs: arrivalMs, lastsMs: 700 });
     react(stage, players, target, "gotStamp", { atMs: arrivalMs, lastsMs: 2900 });
   },
 
-  "postcard-home"(stage, [{ route = [], words }], { me }) {
+  "postcard-home"(
+    stage,
+    [
+      {
+        card: { hops: route, message: words },
+      },
+    ],
+    { me, spoken, shownName },
+  ) {
     const mine = stage.body(me);
     if (mine === undefined) return;
     const names = [me, ...route.map(({ nara }) => nara).filter((name) => name !== me), me];
     const homeMs = flyPostcard(stage, names, route, postcardHomeAtMs - entranceMs);
-    const card = { words, caption: `— ${me}`, stamp: route.at(-1)?.stamp ?? "" };
+    const card = {
+      words,
+      caption: spoken.writtenBy(shownName(me)),
+      stamp: route.at(-1)?.stamp ?? "",
+    };
     stage.openPostcard(mine, card, { atMs: homeMs, lastsMs: 2300 });
     stage.feel(mine, "happy", { atMs: homeMs, lastsMs: 2300 });
   },
 
   /** The postcard comes from its writer, and lands at my nara, which reads it and puts its stamp on it. */
-  "postcard-passes"(stage, [{ actor, route = [], words }], { me, spoken }) {
+  "postcard-carried"(
+    stage,
+    [
+      {
+        actor,
+        card: { hops: route, message: words },
+      },
+    ],
+    { me, spoken, shownName },
+  ) {
     const mine = stage.body(me);
     if (mine === undefined) return;
     const others = route.map(({ nara }) => nara).filter((name) => name !== me);
     const arrivalMs = flyPostcard(stage, [actor, ...others, me], route, 2000);
-    const card = { words, caption: spoken.writtenBy(actor), stamp: route.at(-1)?.stamp ?? "" };
+    const card = {
+      words,
+      caption: spoken.writtenBy(shownName(actor)),
+      stamp: route.at(-1)?.stamp ?? "",
+    };
     stage.openPostcard(mine, card, { atMs: arrivalMs, lastsMs: 4300 });
   },
 
-  letter(stage, [{ actor }], { me, spoken }) {
+  letter(stage, [{ actor }], { me, spoken, recentLines }) {
     const [writer, mine] = [stage.body(actor), stage.body(me)];
     if (writer === undefined || mine === undefined) return;
     const flight = { atMs: entranceMs, lastsMs: 1500 };
@@ -203,7 +229,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const joy = { atMs: flight.atMs + flight.lastsMs, lastsMs: 3600 };
     stage.move(mine, hop, { ...joy, lastsMs: 700 });
     stage.feel(mine, "happy", joy);
-    stage.say(mine, spoken.gotLetter, joy);
+    stage.say(mine, recentLines.take(spoken.gotLetter), joy);
   },
 
   wave(stage, [{ actor, target }], players) {
@@ -222,7 +248,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
     react(stage, players, target, "wavedAt", second);
   },
 
-  wear(stage, news) {
+  trend(stage, news) {
     for (const { actor } of news) {
       const body = stage.body(actor);
       if (body === undefined) continue;
@@ -231,11 +257,11 @@ const plays: Readonly<Record<PlayName, Play>> = {
     }
   },
 
-  "bring-zine"(stage, [{ actor, words }], { me }) {
+  zine(stage, [{ actor, rumour }], { me }) {
     const [bringer, mine] = [stage.body(actor), stage.body(me)];
     if (bringer === undefined || mine === undefined) return;
     const spot = visit(stage, bringer, mine, 0.4, { atMs: entranceMs, lastsMs: 4600 });
-    stage.say(bringer, words, { atMs: entranceMs + 600, lastsMs: 3900 }, spot);
+    stage.say(bringer, rumour, { atMs: entranceMs + 600, lastsMs: 3900 }, spot);
     const [from, to] = [stage.centreOf(bringer), stage.centreOf(mine)];
     const given = { x: from.x + (to.x - from.x) * 0.5, y: from.y + (to.y - from.y) * 0.5 };
     stage.add("zine", "", arc(given, to, stage.scaled(40)), {
@@ -245,8 +271,8 @@ const plays: Readonly<Record<PlayName, Play>> = {
     stage.look(mine, given, entranceMs + 1300);
   },
 
-  gather(stage, [{ target }], { me }) {
-    const middle = stage.body(target) ?? stage.body(me);
+  checkpoint(stage, [{ actor }], { me }) {
+    const middle = stage.body(actor) ?? stage.body(me);
     if (middle === undefined) return;
     const { x, y } = stage.centreOf(middle);
     const height = middle.offsetHeight;
@@ -269,8 +295,8 @@ const plays: Readonly<Record<PlayName, Play>> = {
     stage.move(middle, hop, { atMs: 3900, lastsMs: 800 });
   },
 
-  game(stage, [{ name, actor, icon }], players) {
-    const { me, spoken, nextOf } = players;
+  game(stage, [{ actor, game }], players) {
+    const { me, spoken, recentLines } = players;
     const [other, mine] = [stage.body(actor), stage.body(me)];
     if (other === undefined || mine === undefined) return;
     visit(stage, other, mine, 0.3, { atMs: entranceMs, lastsMs: 4600 });
@@ -281,8 +307,8 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const side = stage.centreOf(other).x < x ? -1 : 1;
     const shown = { atMs: entranceMs + 2000, lastsMs: 2500 };
     const height = mine.offsetHeight;
-    stage.add("sign", icon, pop({ x, y: y - height * 0.25 }), shown);
-    const theirs = iconAgainst(icon, name);
+    stage.add("sign", handIcons[game.mine], pop({ x, y: y - height * 0.25 }), shown);
+    const theirs = game.theirs === undefined ? "" : handIcons[game.theirs];
     const margin = stage.scaled(30);
     const beside = Math.min(
       Math.max(x + side * Math.max(height * 0.7, 34), margin),
@@ -290,11 +316,11 @@ const plays: Readonly<Record<PlayName, Play>> = {
     );
     stage.add("sign", theirs, pop({ x: beside, y: y - height * 0.2 }), shown);
     const comment = { atMs: entranceMs + 2500, lastsMs: 2300 };
-    if (name === "game drawn") stage.say(mine, nextOf(spoken.drawn), comment);
-    else react(stage, players, me, name === "game won" ? "won" : "lost", comment);
+    if (game.outcome === "drawn") stage.say(mine, recentLines.take(spoken.drawn), comment);
+    else react(stage, players, me, game.outcome === "lost" ? "lost" : "won", comment);
   },
 
-  "keep-note"(stage, [{ actor, target }]) {
+  "note-kept"(stage, [{ actor, target }]) {
     const [keeper, owner] = [stage.body(actor), stage.body(target)];
     if (keeper === undefined || owner === undefined) return;
     stage.add("sign", "🗝️", arc(stage.centreOf(owner), stage.centreOf(keeper), stage.scaled(80)), {
@@ -304,17 +330,17 @@ const plays: Readonly<Record<PlayName, Play>> = {
     stage.move(keeper, hop, { atMs: entranceMs + 1900, lastsMs: 800 });
   },
 
-  wake(stage, [{ target }], { spoken }) {
-    const body = stage.body(target);
+  restart(stage, [{ actor }], { spoken, recentLines }) {
+    const body = stage.body(actor);
     if (body === undefined) return;
     stage.feel(body, "asleep", { atMs: 0, lastsMs: entranceMs + 900 });
     stage.feel(body, "stirring", { atMs: entranceMs + 800, lastsMs: 1200 });
     stage.move(body, stretch, { atMs: entranceMs, lastsMs: 2400 });
-    stage.say(body, spoken.waking, { atMs: entranceMs + 900, lastsMs: 2000 });
+    stage.say(body, recentLines.take(spoken.waking), { atMs: entranceMs + 900, lastsMs: 2000 });
   },
 
-  "go-missing"(stage, [{ target }]) {
-    const body = stage.body(target);
+  missing(stage, [{ actor }]) {
+    const body = stage.body(actor);
     if (body === undefined) return;
     stage.setLight(stage.centreOf(body), false);
     stage.feel(body, "asleep", { atMs: 0, lastsMs: 4600 });
@@ -332,7 +358,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
 const flyPostcard = (
   stage: Stage,
   names: readonly string[],
-  route: NonNullable<News["route"]>,
+  route: ReturnType<typeof routeOf>,
   lastsMs: number,
 ): number => {
   const stops = names.flatMap((name) => {
@@ -360,9 +386,17 @@ const temperIn = (players: Players, name: string): Temper => {
   return personality === undefined ? "calm" : temperOf(personality);
 };
 
-type Reaction = "greeting" | "teased" | "waving" | "wavedAt" | "gotStamp" | "won" | "lost";
+type Reaction =
+  | "greeting"
+  | "parting"
+  | "teased"
+  | "waving"
+  | "wavedAt"
+  | "gotStamp"
+  | "won"
+  | "lost";
 
-/** A nara says its next line for this occasion. @param at where it stands; its place by default */
+/** A nara says a line for this occasion, unless it has used them all. @param at where it stands; its place by default */
 const react = (
   stage: Stage,
   players: Players,
@@ -374,7 +408,7 @@ const react = (
   const body = stage.body(name);
   const lines = players.spoken[reaction][temperIn(players, name)];
   if (body === undefined) return;
-  stage.say(body, players.nextOf(lines), timing, at);
+  stage.say(body, players.recentLines.take(lines), timing, at);
   stage.feel(body, moodAfter(reaction, temperIn(players, name)), timing);
 };
 
@@ -432,9 +466,17 @@ const standsInFront = (stage: Stage, body: HTMLElement, other: HTMLElement): boo
 const bow = (stage: Stage, body: Element, temper: Temper, atMs: number): void =>
   stage.move(body, bows[temper], { atMs, lastsMs: temper === "lively" ? 1700 : 1400 });
 
-/** The icon of the other hand, which follows from mine and the result of the game. */
-const iconAgainst = (myIcon: string, result: News["name"]): string => {
-  const mine = hands.find((hand) => handIcons[hand] === myIcon);
-  const theirs = hands.find((hand) => mine && result === `game ${compareHands(mine, hand)}`);
-  return theirs === undefined ? "" : handIcons[theirs];
-};
+function carryPostcard(
+  stage: Stage,
+  [{ actor, target }]: readonly [ActivityOf<"postcard-hop" | "postcard-end">, ...unknown[]],
+): void {
+  const owner = stage.body(target);
+  const carrier = stage.body(actor) ?? owner;
+  if (carrier === undefined) return;
+  const from = stage.centreOf(carrier);
+  const sky = { x: from.x + stage.scaled(300), y: stage.scaled(-60) };
+  const to = owner && owner !== carrier ? stage.centreOf(owner) : sky;
+  stage.move(carrier, hop, { atMs: entranceMs, lastsMs: 700 });
+  const flight = { atMs: entranceMs + 500, lastsMs: 2600 };
+  stage.add("postcard", "💌", arc(from, to, stage.scaled(90)), flight);
+}

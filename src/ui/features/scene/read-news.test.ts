@@ -1,55 +1,62 @@
 import { expect, test } from "vitest";
-import { jokes as jokeTexts } from "../../../locales/en/scene.ts";
-import { withDelta } from "../../../nara/view/view-parts.ts";
+import { type NaraView, withDelta } from "../../../nara/view/view-parts.ts";
+import { listActivities } from "../../base/activity.ts";
 import { sampleFriend } from "../../testing/sample-friends.ts";
-import { sampleNews } from "../../testing/sample-news.ts";
-import { sampleNeighbour, sampleView } from "../../testing/sample-view.ts";
-import { createFriendNewsReader, createNewsReader } from "./read-news.ts";
+import { quietView, type SampleName, sampleNews } from "../../testing/sample-news.ts";
+import { sampleNeighbour } from "../../testing/sample-view.ts";
+import { createNewsReader, createTrendReader, latestNews } from "./read-news.ts";
 
 const nowMs = 1e12;
+const view = quietView(nowMs);
+const after = (before: NaraView, name: SampleName, atMs = nowMs, isMine = true): NaraView =>
+  withDelta(before, sampleNews(name, before, atMs, isMine));
 
-test("a restart has no scene if its nara has just come online", () => {
-  const afterArrival = (agoMs: number) => {
-    const empty = { ...sampleView(8, nowMs), timeline: [] };
-    const restart = withDelta(empty, sampleNews("observation restart", empty, nowMs, false))
-      .timeline[0]!;
-    const arrival = {
-      ...restart,
-      ...({ id: "arrival", kind: "hey-there", action: "" } as const),
-      ...{ actor: restart.target!, atMs: nowMs - agoMs },
-    };
-    const read = createNewsReader(jokeTexts);
-    read({ ...empty, timeline: [arrival] }, nowMs);
-    return read({ ...empty, timeline: [arrival, restart] }, nowMs).map(({ name }) => name);
-  };
-  expect(afterArrival(48_000)).toEqual([]);
-  expect(afterArrival(600_000)).toEqual(["observation restart"]);
+test("news is read once, and not if it is from before the start of my nara", () => {
+  const read = createNewsReader();
+  read([], nowMs - 1000, nowMs);
+  const teased = after(after(view, "social wave", nowMs - 5000), "social tease");
+  expect(read(listActivities(teased), nowMs - 1000, nowMs)).toMatchObject([{ type: "tease" }]);
+  expect(read(listActivities(teased), nowMs - 1000, nowMs)).toEqual([]);
 });
 
-test("only my own checkpoint from while another page was open is news, for one minute", () => {
-  const sample = sampleView(8, nowMs);
-  const view = { ...sample, me: { ...sample.me, lastStartAtMs: 0 }, timeline: [] };
-  const own = withDelta(view, sampleNews("checkpoint", view, nowMs)).timeline[0]!;
-  const namesAfter = (ms: number, about: string) =>
-    createNewsReader(jokeTexts)({ ...view, timeline: [{ ...own, about }] }, nowMs + ms).map(
-      ({ name }) => name,
-    );
-  expect(namesAfter(59_000, view.me.name)).toEqual(["checkpoint"]);
-  expect(namesAfter(60_000, view.me.name)).toEqual([]);
-  expect(namesAfter(0, "fox")).toEqual([]);
-});
+test.each([
+  ["postcard-home", true, 1],
+  ["checkpoint", true, 1],
+  ["checkpoint", false, 0],
+  ["social tease", true, 0],
+] as const)(
+  "%s (mine: %s) on another page gives %i scenes, for one minute",
+  (name, isMine, count) => {
+    const activities = listActivities(after(view, name, nowMs, isMine));
+    expect(createNewsReader()(activities, 0, nowMs + 59_000)).toHaveLength(count);
+    expect(createNewsReader()(activities, 0, nowMs + 60_000)).toEqual([]);
+  },
+);
 
-test("what a friend did long ago is played once, unless the person has seen it", () => {
+test("what a friend sent long ago is played once, unless the user has seen it", () => {
   const friends = sampleFriend(sampleNeighbour(1, nowMs), [
     { type: "wave", state: "read" },
     { type: "letter" },
-    { type: "letter" },
-    { type: "tease", text: "singing" },
   ]);
-  const read = createFriendNewsReader(jokeTexts, "me");
-  expect(read(friends, nowMs)).toMatchObject([
-    { name: "letter", target: "me", atMs: nowMs },
-    { name: "social tease", words: "lovely song. is it over?" },
-  ]);
-  expect(read(friends, nowMs)).toEqual([]);
+  const activities = listActivities({ ...view, friends: { ...view.friends, ...friends } });
+  const read = createNewsReader();
+  expect(read(activities, nowMs, nowMs)).toMatchObject([{ type: "letter", atMs: nowMs }]);
+  expect(read(activities, nowMs, nowMs)).toEqual([]);
+});
+
+test("a neighbour that changes its trend is news, and one that arrives with a trend is not", () => {
+  const read = createTrendReader();
+  const fox = { ...sampleNeighbour(1, nowMs), trend: "hats" };
+  expect(read([fox], nowMs)).toEqual([]);
+  expect(read([{ ...fox, trend: "" }], nowMs)).toMatchObject([{ type: "trend", isJoined: false }]);
+});
+
+test("the latest news of my nara joins what several neighbours did", () => {
+  const latest = (seen: NaraView) => latestNews(listActivities(seen)).map(({ type }) => type);
+  const greeted = [1, 2, 3].reduce((before, at) => after(before, "howdy", nowMs + at * 1000), view);
+  expect(latest(greeted)).toEqual(["howdy", "howdy", "howdy"]);
+  const teased = after(greeted, "social tease", nowMs + 9000);
+  expect(latest(teased)).toEqual(["tease"]);
+  expect(latest(after(teased, "social wave", nowMs + 9500, false))).toEqual(["tease"]);
+  expect(latest(after(teased, "howdy", nowMs + 10_000))).toEqual(["tease"]);
 });

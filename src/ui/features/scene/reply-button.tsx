@@ -11,7 +11,7 @@ import type { Reply } from "./reply.ts";
 interface ReplyButtonProps {
   /** Read once; the caller must render this with `keyed`. */
   readonly reply: Reply;
-  readonly onSend: (name: string) => void;
+  readonly onSend: () => void;
 }
 
 export const ReplyButton = (props: ReplyButtonProps) => {
@@ -35,7 +35,7 @@ export const ReplyButton = (props: ReplyButtonProps) => {
   const send = (): void => {
     if (isSent()) return;
     setClicked(true);
-    props.onSend(name);
+    props.onSend();
     if (friendKey === undefined) void answer.waitFor(client.ask(kind, [name]));
     else void answer.waitFor(client.ask("greetFriend", [friendKey, kind]));
   };

@@ -1,21 +1,14 @@
 import { expect, test } from "vitest";
-import { jokes as jokeTexts } from "../../../locales/en/scene.ts";
-import { type NaraView, withDelta } from "../../../nara/view/view-parts.ts";
-import { sampleNews } from "../../testing/sample-news.ts";
-import { sampleView } from "../../testing/sample-view.ts";
-import { createNewsReader } from "./read-news.ts";
+import type { NaraView } from "../../../nara/view/view-parts.ts";
+import { playedNews, quietView, type SampleName } from "../../testing/sample-news.ts";
 import { createReplyOffer, replyTo } from "./reply.ts";
-import type { News, SceneName } from "./scenes.ts";
 
 const nowMs = 1e12;
 
 /** @param later changes the view after the scene */
-const offered = (name: SceneName, isMine = true, later = (view: NaraView) => view) => {
-  const before = sampleView(8, nowMs);
-  const read = createNewsReader(jokeTexts);
-  read(before, nowMs);
-  const view = withDelta(before, sampleNews(name, before, nowMs, isMine));
-  return replyTo(read(view, nowMs)[0]!, later(view), nowMs)?.kind;
+const offered = (name: SampleName, isMine = true, later = (view: NaraView) => view) => {
+  const { news, view } = playedNews(name, quietView(nowMs), isMine);
+  return replyTo(news, later(view), nowMs)?.kind;
 };
 
 test("the person can reply to what a neighbour did to their nara", () => {
@@ -24,11 +17,7 @@ test("the person can reply to what a neighbour did to their nara", () => {
 });
 
 test("a wave is offered, with its reason, only while the person may not tease this neighbour again", () => {
-  const before = sampleView(8, nowMs);
-  const read = createNewsReader(jokeTexts);
-  read(before, nowMs);
-  const view = withDelta(before, sampleNews("social tease", before, nowMs, true));
-  const news = read(view, nowMs)[0]!;
+  const { news, view } = playedNews("social tease", quietView(nowMs));
   const nextTeaseAtMs = nowMs + 120_000;
   expect(replyTo(news, view, nowMs, nextTeaseAtMs)).toMatchObject({ kind: "wave", nextTeaseAtMs });
   expect(replyTo(news, view, nextTeaseAtMs + 1, nextTeaseAtMs)).toEqual({
@@ -56,10 +45,7 @@ test("nothing is offered if the neighbour has left, or if its postcard is answer
 });
 
 test("a reply that was sent does not turn into another one until other news is shown", () => {
-  const news: News = {
-    ...{ name: "social tease", atMs: nowMs, isMine: true, eventId: "" },
-    ...{ actor: "owl", target: "me", words: "", icon: "" },
-  };
+  const { news } = playedNews("social tease", quietView(nowMs));
   const tease = { kind: "tease", name: "owl" } as const;
   const wave = { kind: "wave", name: "owl" } as const;
   const offer = createReplyOffer();

@@ -4,7 +4,7 @@ import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { NaraView } from "../../../nara/view/view-parts.ts";
 import { findFriend } from "../../base/friend-names.ts";
 import { shownOnline } from "../../components/shown-online.ts";
-import type { News, SceneName } from "./scenes.ts";
+import type { News } from "./scenes.ts";
 
 export interface Reply {
   readonly kind: keyof Catalogue["scene"]["replies"];
@@ -16,12 +16,10 @@ export interface Reply {
   readonly nextTeaseAtMs?: number;
 }
 
-const kinds: Readonly<Partial<Record<SceneName, Reply["kind"]>>> = {
-  "social tease": "tease",
-  "social wave": "wave",
-  "game lost": "game",
-  "game drawn": "game",
-  "postcard-passes": "post",
+const kindOf = (news: News): Reply["kind"] | undefined => {
+  if (news.type === "tease" || news.type === "wave") return news.type;
+  if (news.type === "game") return news.game.outcome === "won" ? undefined : "game";
+  return news.type === "postcard-carried" ? "post" : undefined;
 };
 
 /**
@@ -36,12 +34,12 @@ export const replyTo = (
   nowMs: number,
   nextTeaseAtMs = 0,
 ): Reply | undefined => {
-  const { name, actor, isMine } = news;
-  const friend = findFriend(view, news.friendKey ?? actor);
-  if ((name === "social tease" || name === "social wave") && isMine && friend)
-    return { kind: name === "social tease" ? "tease" : "wave", name: actor, friendKey: friend.key };
-  const mustWait = name === "social tease" && nowMs < nextTeaseAtMs;
-  const kind = mustWait ? "wave" : kinds[name];
+  const { type, actor, isMine } = news;
+  const friend = findFriend(view, news.mail?.friendKey ?? actor);
+  if ((type === "tease" || type === "wave") && isMine && friend)
+    return { kind: type, name: actor, friendKey: friend.key };
+  const mustWait = type === "tease" && nowMs < nextTeaseAtMs;
+  const kind = mustWait ? "wave" : kindOf(news);
   const neighbour = view.neighbours.find((one) => one.name === actor);
   if (kind === undefined || !isMine || neighbour === undefined) return undefined;
   const isAnswered =

@@ -4,9 +4,11 @@
  */
 import { type Accessor, createEffect, createMemo, createSignal, onCleanup } from "solid-js";
 import type { NeighbourView } from "../../../nara/view/view.ts";
+import { listActivities } from "../../base/activity.ts";
 import { isMutedName } from "../../base/friend-names.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { shownOnline } from "../../components/shown-online.ts";
+import { withJoke } from "../../components/with-joke.ts";
 import {
   isDepartureOf,
   isFarAway,
@@ -15,9 +17,8 @@ import {
   withNaras,
   withNarasFirst,
 } from "./cast.ts";
-import { createLinePicker, type LinePicker } from "./line-picker.ts";
 import { play, playFarAway } from "./plays.ts";
-import { createNewsReader } from "./read-news.ts";
+import { createNewsReader, createTrendReader } from "./read-news.ts";
 import { createSceneQueue } from "./scene-queue.ts";
 import { type News, narasIn, sceneOf } from "./scenes.ts";
 import { createStage, type Stage, type StageParts } from "./stage.ts";
@@ -34,18 +35,14 @@ export interface ScenePlayerParts {
   regulars(): readonly NeighbourView[];
   /** These stand there before all others, awake or asleep. */
   friends?(): readonly string[];
-  /** Gives the news of friends since its last call. */
-  readFriendNews?(): readonly News[];
   /** Whether this regular only appears with its scene, if one waits in the queue. */
   waitsForOwnScene(name: string): boolean;
   /** This neighbour never makes room for others; "" for none. */
   keptName?(): string;
   /** The part of the news that may be shown; undefined for nothing. By default, all of it. */
   shownPartOf?(news: News): News | undefined;
-  /** Whether the person waits for this news. Then it is played at once. */
-  isAwaited?(news: News): boolean;
-  /** See `createSceneQueue`. */
-  mayBePerson?(name: string): boolean;
+  /** Whether a person is behind this neighbour. What people do is played at once. */
+  isPerson(name: string): boolean;
   onScene(news: readonly News[]): void;
   /** Played while nothing happens. News ends it, unless it `goesFirst`. */
   readonly idleAnimation?: {
@@ -53,7 +50,7 @@ export interface ScenePlayerParts {
     /** News waits while this is true. */
     goesFirst(): boolean;
     readonly lastsMs: number;
-    play(stage: Stage, nextOf: LinePicker): void;
+    play(stage: Stage): void;
   };
 }
 
@@ -67,15 +64,22 @@ export interface ScenePlayer {
 
 /** It stops when its owner is removed. */
 export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
-  const { client, creatures, reducedMotion } = usePage();
+  const { absence, client, creatures, names, recentLines, reducedMotion } = usePage();
   const { spoken } = useTexts("scene");
   const jokes = useTexts("jokes");
-  const nextOf = createLinePicker(client.nowMs());
+  const jokeOf = (detail: string): string => withJoke(jokes, { action: "tease", detail });
   const { view } = client;
   const { places, idleAnimation, shownPartOf = (news) => news } = parts;
   const me = view.me.name;
-  const queue = createSceneQueue(me, places, parts.mayBePerson);
-  const readNews = createNewsReader(jokes);
+  const queue = createSceneQueue({
+    myName: me,
+    recentLines,
+    maxCrowd: places,
+    isPerson: parts.isPerson,
+    isFriend: (name) => friends().includes(name),
+    visitStartMs: () => absence[0]()?.returnedAtMs ?? client.nowMs() - performance.now(),
+  });
+  const [readNews, readTrends] = [createNewsReader(), createTrendReader()];
   const isMuted = (name: string): boolean => isMutedName(view, name);
   const regulars = createMemo(() => parts.regulars().filter(({ name }) => !isMuted(name)));
   const friends = createMemo(() => parts.friends?.().filter((name) => !isMuted(name)) ?? []);
@@ -98,14 +102,14 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     const stays = (name: string): boolean =>
       first.includes(name) || isOnline(neighbour(name)) || queue.hasNewsOf(name);
     const here = cast().filter(({ name }) => stays(name) && !isMuted(name));
-    const names = new Set([...here.map(({ name }) => name), ...first]);
+    const present = new Set([...here.map(({ name }) => name), ...first]);
     const more = regulars()
-      .filter((one) => !names.has(one.name) && isOnline(one))
+      .filter((one) => !present.has(one.name) && isOnline(one))
       .map(({ name }) => name)
       .filter((name) => !(parts.waitsForOwnScene(name) && queue.hasNewsOf(name)))
-      .slice(0, Math.max(0, places() - names.size));
+      .slice(0, Math.max(0, places() - present.size));
     if (here.length < cast().length) castBefore = cast();
-    if (more.length > 0 || names.size > here.length || here.length < cast().length)
+    if (more.length > 0 || present.size > here.length || here.length < cast().length)
       setCast(withNaras(here, [...first, ...more], places()));
   };
 
@@ -139,7 +143,14 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     const personalityOf = (name: string) => (name === me ? view.me : neighbour(name))?.personality;
     const opened = openStage(lastsMs);
     setActing(naras);
-    play(opened, near, { me, spoken, nextOf, personalityOf });
+    play(opened, near, {
+      me,
+      spoken,
+      recentLines,
+      jokeOf,
+      shownName: names.shownName,
+      personalityOf,
+    });
     playFarAway(opened, crowd.length - near.length);
   };
 
@@ -159,7 +170,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     window.clearTimeout(timer);
     updateCast();
     if (idleAnimation !== undefined && client.nowMs() >= idleAnimation.atMs()) {
-      idleAnimation.play(openStage(idleAnimation.lastsMs), nextOf);
+      idleAnimation.play(openStage(idleAnimation.lastsMs));
       return;
     }
     const times = [queue.nextAtMs(), idleAnimation?.atMs()].filter((atMs) => atMs !== undefined);
@@ -172,13 +183,15 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     [...cast(), ...castBefore].some((one) => one.name === name) || queue.hasNewsOf(name);
 
   const onStage = createMemo(() => cast().flatMap(({ name }) => neighbour(name) ?? []));
+  const activities = createMemo(() => listActivities(view));
   createEffect(() => {
-    const { me, timeline, postcards, mesh } = view;
-    const seen = { me, timeline, postcards, mesh, neighbours: onStage() };
-    const shown = readNews(seen, client.nowMs()).flatMap((news) => shownPartOf(news) ?? []);
-    for (const news of [...(parts.readFriendNews?.() ?? []), ...shown]) {
-      if (isMuted(news.actor) || isDepartureOf(news, friends())) continue;
-      if (!isGoodbyeOfStranger(news, isOnHill)) queue.add(news, parts.isAwaited?.(news));
+    const nowMs = client.nowMs();
+    const found = [
+      ...readNews(activities(), view.me.lastStartAtMs, nowMs),
+      ...readTrends(onStage(), nowMs),
+    ];
+    for (const news of found.flatMap((whole) => shownPartOf(whole) ?? [])) {
+      if (!isDepartureOf(news, friends()) && !isGoodbyeOfStranger(news, isOnHill)) queue.add(news);
     }
     // Regulars also come and go without news.
     regulars();

@@ -4,7 +4,7 @@
  */
 import { createEffect, createMemo, createSignal, For, Show } from "solid-js";
 import { type Mood, temperOf } from "../../../shared/creature/face.ts";
-import { isMutedName } from "../../base/friend-names.ts";
+import { listActivities } from "../../base/activity.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature/creature.tsx";
@@ -14,10 +14,9 @@ import { byLatestLetter } from "../post/letters/unread-letters.tsx";
 import { namedOnHill } from "./cast.ts";
 import { habitAt, habitLastsMs, habitPauseMs, playHabit } from "./habits.ts";
 import { Hint } from "./hint.tsx";
-import type { LinePicker } from "./line-picker.ts";
-import { createFriendNewsReader, latestNews } from "./read-news.ts";
+import { latestNews } from "./read-news.ts";
 import { createScenePlayer } from "./scene-player.ts";
-import { isResultOfMyAction, type News } from "./scenes.ts";
+import type { News } from "./scenes.ts";
 import { Sentence } from "./sentence.tsx";
 import { createSpirits, moodOf, spiritsChangeOf } from "./spirits.ts";
 import type { Stage } from "./stage.ts";
@@ -40,24 +39,20 @@ interface SceneProps {
 }
 
 export const Scene = (props: SceneProps) => {
-  const { absence, client, flags, now } = usePage();
+  const { absence, client, flags, now, recentLines } = usePage();
   const { isPerson, peopleFirst, shownName } = useNames();
   const texts = useTexts("scene");
   const { spoken } = texts;
   const { view } = client;
   const [isNew, setNew] = createSignal(!flags.has("introduced"));
   const me = view.me.name;
-  const [lastScene, setLastScene] = createSignal<readonly News[]>(
-    latestNews(view, useTexts("jokes")).filter(({ actor }) => !isMutedName(view, actor)),
-  );
+  const [lastScene, setLastScene] = createSignal<readonly News[]>(latestNews(listActivities(view)));
   const [lastSceneAboutMe, setLastSceneAboutMe] = createSignal(lastScene());
   const [newsInSentence, setNewsInSentence] = createSignal(lastScene());
   let hill!: HTMLUListElement;
   let things!: HTMLDivElement;
   const spirits = createSpirits();
   const voice = createVoice(window, flags);
-  /** The neighbour to which the person replies, until the scene of that reply begins. */
-  let repliedTo = "";
   let habitCount = 0;
   let hasPersonReturned = false;
   let newsWaitsUntilMs = 0;
@@ -77,11 +72,8 @@ export const Scene = (props: SceneProps) => {
     setNew(false);
   };
 
-  const isAwaited = (news: News): boolean => isResultOfMyAction(news, me, repliedTo);
-
   const onScene = (news: readonly News[]): void => {
     habitAtMs = client.nowMs() + habitPauseMs;
-    if (news.some(isAwaited)) repliedTo = "";
     setLastScene(news);
     if (news.some(({ isMine }) => isMine)) setLastSceneAboutMe(news);
     const [cue] = news.flatMap((one) => cueOf(one, me) ?? []);
@@ -91,7 +83,7 @@ export const Scene = (props: SceneProps) => {
     }
   };
 
-  const startHabit = (stage: Stage, nextOf: LinePicker): void => {
+  const startHabit = (stage: Stage): void => {
     habitAtMs = client.nowMs() + habitPauseMs;
     const body = bodyOf(me);
     const habit = hasPersonReturned
@@ -100,7 +92,7 @@ export const Scene = (props: SceneProps) => {
     hasPersonReturned = false;
     habitCount += 1;
     if (body !== undefined)
-      playHabit(stage, body, habit, temperOf(view.me.personality), spoken, nextOf);
+      playHabit(stage, body, habit, temperOf(view.me.personality), spoken, recentLines);
   };
   /** My nara greets a person who returns, but not on the first visit. */
   createEffect(() => {
@@ -113,7 +105,6 @@ export const Scene = (props: SceneProps) => {
     if (hidden) newsWaitsUntilMs = habitAtMs + habitLastsMs;
   });
 
-  const readFriendNews = createFriendNewsReader(useTexts("jokes"), me);
   const friends = createMemo(() => [
     ...new Set(byLatestLetter(view.friends.all).map(({ name }) => name)),
   ]);
@@ -127,14 +118,12 @@ export const Scene = (props: SceneProps) => {
     places,
     actingPlaces: 2,
     friends,
-    readFriendNews: () => readFriendNews(view.friends, client.nowMs()),
     regulars: () =>
       peopleFirst(view.neighbours.filter(({ name, greetedMe }) => greetedMe || isPerson(name))),
     waitsForOwnScene: (name) => !isPerson(name),
     // Without friends, one person stays on the hill when it is full, and comes there without a greeting.
     keptName: (): string => (friends().length === 0 && onHill().find(isPerson)) || "",
-    isAwaited,
-    mayBePerson: isPerson,
+    isPerson,
     onScene,
     idleAnimation: {
       atMs: () => habitAtMs,
@@ -154,7 +143,6 @@ export const Scene = (props: SceneProps) => {
       <Sentence
         played={lastScene()}
         lastAboutMe={lastSceneAboutMe()}
-        onReply={(name) => (repliedTo = name)}
         onNewsChange={setNewsInSentence}
       />
       <Show when={props.area.querySelector<HTMLElement>(".pat")}>

@@ -20,8 +20,6 @@ interface SentenceProps {
   readonly played: readonly News[];
   /** The news of the last scene in which my nara took part. */
   readonly lastAboutMe: readonly News[];
-  /** The person teases this neighbour back, or waves back at it. */
-  readonly onReply: (name: string) => void;
   /** Called with the news that the sentence tells now. */
   readonly onNewsChange: (news: readonly News[]) => void;
 }
@@ -44,8 +42,8 @@ export const Sentence = (props: SentenceProps) => {
       (played) => {
         setLongOver(false);
         after(aboutOthersMs, () => setLongOver(true));
-        const opening = played[0] && sceneOf(played[0]).opening;
-        if (opening !== undefined) after(opening.lastsMs, () => setEnded(played));
+        const openingMs = played[0] && sceneOf(played[0]).openingMs;
+        if (openingMs !== undefined) after(openingMs, () => setEnded(played));
       },
     ),
   );
@@ -59,7 +57,9 @@ export const Sentence = (props: SentenceProps) => {
   /** A still picture shows the ending at once. */
   const isOpening = (): boolean => !reducedMotion && !isRepeated() && ended() !== props.played;
   const told = (): readonly News[] =>
-    shown().map((one) => ({ ...one, isOwnIdea: isNotableOwnIdea(one, names.kindOf) }));
+    shown().map((news) =>
+      news.type === "tease" ? { ...news, isOwnIdea: isNotableOwnIdea(news, names.kindOf) } : news,
+    );
   const naras = (): readonly string[] => shown().flatMap(narasIn);
   const text = (): string =>
     isOffline()
@@ -70,12 +70,12 @@ export const Sentence = (props: SentenceProps) => {
     const one = news();
     if (one === undefined || isOffline()) return undefined;
     if (shown().length > 1) return { view: "neighbours" } as const;
-    if (one.friendKey !== undefined) {
-      const subject = subjectOf({ key: one.friendKey });
-      return { view: one.name === "letter" ? "letters" : "nara", subject } as const;
+    if (one.mail !== undefined) {
+      const subject = subjectOf({ key: one.mail.friendKey });
+      return { view: one.type === "letter" ? "letters" : "nara", subject } as const;
     }
     const other = one.actor === client.view.me.name ? one.target : one.actor;
-    return other === "" ? undefined : ({ view: "nara", subject: other } as const);
+    return other === undefined ? undefined : ({ view: "nara", subject: other } as const);
   };
   const nextTeaseAtMs = (name: string) =>
     client.view.neighbours.find((one) => one.name === name)?.ownerMayTeaseAtMs;
@@ -83,15 +83,11 @@ export const Sentence = (props: SentenceProps) => {
     const one = news();
     if (one === undefined || isOffline()) return undefined;
     // The button would show the result before the scene does.
-    return isOpening() && sceneOf(one).opening
+    return isOpening() && sceneOf(one).openingMs
       ? undefined
       : replyTo(one, client.view, client.nowMs(), nextTeaseAtMs(one.actor));
   };
   const offer = createReplyOffer();
-  const onSend = (name: string): void => {
-    offer.markSent();
-    props.onReply(name);
-  };
   const reply = createMemo(
     () => offer.replyFor(news(), possibleReply()),
     undefined,
@@ -120,7 +116,7 @@ export const Sentence = (props: SentenceProps) => {
         </span>
       </Show>
       <Show when={reply()} keyed>
-        {(offered) => <ReplyButton reply={offered} onSend={onSend} />}
+        {(offered) => <ReplyButton reply={offered} onSend={offer.markSent} />}
       </Show>
     </div>
   );

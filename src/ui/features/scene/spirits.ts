@@ -4,7 +4,7 @@
  */
 import { clamp } from "../../../shared/clamp.ts";
 import type { Mood, Temper } from "../../../shared/creature/face.ts";
-import type { News, SceneName } from "./scenes.ts";
+import type { News } from "./scenes.ts";
 
 /** From −1 for hurt to 1 for delighted. */
 export interface Spirits {
@@ -29,22 +29,22 @@ export const createSpirits = (): Spirits => {
   };
 };
 
-const pleasant: ReadonlySet<SceneName> = new Set<SceneName>([
+const pleasant: readonly News["type"][] = [
   "howdy",
   "letter",
-  "social wave",
-  "social stamp",
+  "wave",
+  "stamp",
   "checkpoint",
-  "game won",
   "postcard-home",
-  "postcard-passes",
-]);
+  "postcard-carried",
+];
 
 /** How much a piece of news about my nara changes its spirits. */
-export const spiritsChangeOf = ({ name, target }: News, myName: string, temper: Temper): number => {
-  if (name === "social tease" && target === myName) return temper === "lively" ? 0.2 : -0.5;
-  if (name === "game lost") return -0.2;
-  return pleasant.has(name) ? 0.1 : 0;
+export const spiritsChangeOf = (news: News, myName: string, temper: Temper): number => {
+  if (news.type === "tease" && news.target === myName) return temper === "lively" ? 0.2 : -0.5;
+  if (news.type === "game")
+    return { won: 0.1, forfeited: 0, drawn: 0, lost: -0.2 }[news.game.outcome];
+  return pleasant.includes(news.type) ? 0.1 : 0;
 };
 
 export const moodOf = (spirits: number): Mood =>

@@ -8,6 +8,7 @@
 import type { Mood } from "../../../shared/creature/face.ts";
 import type { Creatures } from "../../base/creatures.ts";
 import { writeWords } from "../../base/write-words.ts";
+import { type Bubble, placeBubble } from "./bubble-layout.ts";
 
 /** Pixels from the upper left corner of the scene. */
 export interface Point {
@@ -56,7 +57,7 @@ export interface Stage {
   /** Adds a thing that is only there for a part of the scene. */
   add(kind: ThingKind, text: string, frames: Keyframe[], timing: Timing): void;
   /** Shows words above a body, in a bubble that points at it. All others look at it. @param at where the body is at that time; its place by default */
-  say(body: HTMLElement, words: string, timing: Timing, at?: Point): void;
+  say(body: HTMLElement, words: string | undefined, timing: Timing, at?: Point): void;
   /** A postcard rises from the body of its reader, and is large enough to read. */
   openPostcard(reader: HTMLElement, card: OpenPostcard, timing: Timing): void;
   /** Pauses the animations, and shows one frame at each of these times. This saves the battery. */
@@ -82,6 +83,8 @@ export interface StageParts {
 /** A picture has an empty margin. The creature reaches this part of its size from the centre. */
 export const bodyRadius = 0.38;
 const popMs = 260;
+/** The shortest tail of a speech bubble, in font sizes. */
+const tailEm = 0.65;
 /** The least height of the first screen. On a lower stage, all distances are shorter. */
 const fullHeight = 300;
 
@@ -98,8 +101,7 @@ export const createStage = ({
   const timers: number[] = [];
   /** The bodies whose mood or gaze this scene has changed. */
   const moved = new Set<Element>();
-  /** Position and end time of each speech bubble in this scene. */
-  const bubbles: { left: number; top: number; width: number; height: number; endMs: number }[] = [];
+  const bubbles: Bubble[] = [];
 
   const animate = (
     element: Element,
@@ -199,7 +201,7 @@ export const createStage = ({
       animations.at(-1)?.effect?.updateTiming({ fill: "both" });
     },
     say(speaker, words, timing, { x, y } = centreOf(speaker)) {
-      if (words === "") return;
+      if (!words) return;
       for (const listener of area.querySelectorAll(".creature")) {
         if (!speaker.contains(listener)) look(listener, { x, y }, timing.atMs);
       }
@@ -209,29 +211,21 @@ export const createStage = ({
       const gap = Math.max(2, scaled(8));
       const left = Math.min(Math.max(x - width / 2, gap), area.clientWidth - width - gap);
       bubble.style.setProperty("--speaker-x", `${x - left}px`);
-      const isCovered = (top: number): boolean =>
-        bubbles.some(
-          (other) =>
-            // A still picture shows all bubbles at once.
-            (isReducedMotion || timing.atMs < other.endMs) &&
-            top < other.top + other.height + gap &&
-            other.top < top + height + gap &&
-            left < other.left + other.width &&
-            other.left < left + width,
-        );
+      const tail = tailEm * Number.parseFloat(getComputedStyle(bubble).fontSize);
       const bottom = y - speaker.offsetHeight * 0.45 - gap;
-      const lift = Math.max(0, bottom - lowestBottom(left, left + width));
       // Home has its header at the top. A frame has no room to spare.
-      let top = Math.max(bottom - lift - height, neverCovered === undefined ? 0 : scaled(70));
-      // A bubble that is a little lower stays closer to its speaker than one above the others.
-      if (isCovered(top) && !isCovered(top + height)) top += height;
-      while (isCovered(top) && top >= gap) top -= gap;
-      // There is no room above the others.
-      while (isCovered(top)) top += gap;
-      // The tip of a lifted bubble is longer, so that it still reaches its speaker.
-      bubble.style.setProperty("--lift", `${Math.max(0, Math.min(lift, bottom - top - height))}px`);
-      bubbles.push({ left, top, width, height, endMs: timing.atMs + timing.lastsMs });
-      popUp(bubble, { x: left, y: top }, timing);
+      const minTop = neverCovered === undefined ? 0 : scaled(70);
+      const top = Math.max(Math.min(bottom, lowestBottom(left, left + width)) - height, minTop);
+      // A still picture shows all bubbles at once.
+      const [startMs, endMs] = isReducedMotion
+        ? [0, 1]
+        : [timing.atMs, timing.atMs + timing.lastsMs];
+      const wanted = { left, top, width, height, tail, speakerTop: bottom + tail, startMs, endMs };
+      const placed = placeBubble(wanted, bubbles, area.clientHeight);
+      if (placed === undefined) return bubble.remove();
+      bubbles.push(placed);
+      bubble.style.setProperty("--tail", `${placed.tail}px`);
+      popUp(bubble, { x: left, y: placed.top }, timing);
     },
     openPostcard(reader, { words, caption, stamp }, timing) {
       const card = createThing("open-postcard", words);

@@ -23,6 +23,8 @@ const strokeTurns = 2;
 const throwSpeed = 0.35;
 /** A finger that rested for this long before it let go does not throw. */
 const restMs = 120;
+/** How long the answer is shown. Its animation in hill.css has the same length. */
+const answerMs = 5000;
 
 interface Hold {
   readonly start: Point;
@@ -45,10 +47,14 @@ export const Touch = (props: TouchProps) => {
   let hold: Hold | undefined;
   let wasMoved = false;
   let count = 0;
+  let answerTimer: number | undefined;
+  onCleanup(() => window.clearTimeout(answerTimer));
 
   const react = (gesture: Gesture): void => {
     setAnswer({ text: touchAnswer(texts, client.view.me.personality, gesture, count) });
     count += 1;
+    window.clearTimeout(answerTimer);
+    answerTimer = window.setTimeout(() => setAnswer(undefined), answerMs);
     props.onTouch(gesture);
   };
 

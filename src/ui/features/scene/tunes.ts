@@ -58,11 +58,11 @@ export const vibrationsMs: Readonly<Record<Cue, readonly number[]>> = {
 
 /** Undefined unless a neighbour teases or greets my nara. */
 export const cueOf = (
-  { name, target, isMine }: Pick<News, "name" | "target" | "isMine">,
+  { type, target, isMine }: Pick<News, "type" | "target" | "isMine">,
   myName: string,
 ): Cue | undefined => {
-  if (name === "howdy" && isMine) return "greeted";
+  if (type === "howdy" && isMine) return "greeted";
   if (target !== myName) return undefined;
-  if (name === "social tease") return "teased";
-  return name === "social wave" || name === "letter" ? "greeted" : undefined;
+  if (type === "tease") return "teased";
+  return type === "wave" || type === "letter" ? "greeted" : undefined;
 };

@@ -81,9 +81,9 @@ test("a browser without vibration still plays tones, and each temper has its own
 
 test("only teases and greetings for my nara are heard", () => {
   const mine = { isMine: true, target: "me" };
-  expect(cueOf({ ...mine, name: "social tease" }, "me")).toBe("teased");
-  expect(cueOf({ ...mine, name: "social wave" }, "me")).toBe("greeted");
-  expect(cueOf({ ...mine, name: "howdy", target: "" }, "me")).toBe("greeted");
-  expect(cueOf({ ...mine, name: "social tease", target: "other" }, "me")).toBeUndefined();
-  expect(cueOf({ ...mine, name: "social stamp" }, "me")).toBeUndefined();
+  expect(cueOf({ ...mine, type: "tease" }, "me")).toBe("teased");
+  expect(cueOf({ ...mine, type: "wave" }, "me")).toBe("greeted");
+  expect(cueOf({ ...mine, type: "howdy", target: "" }, "me")).toBe("greeted");
+  expect(cueOf({ ...mine, type: "tease", target: "other" }, "me")).toBeUndefined();
+  expect(cueOf({ ...mine, type: "stamp" }, "me")).toBeUndefined();
 });

@@ -3,9 +3,10 @@
 import { type Accessor, createEffect, createMemo, For, Show } from "solid-js";
 import { roundedAgeMs } from "../../../../locales/formats.ts";
 import { minAbsenceMs } from "../../../../worker/protocol.ts";
+import { listActivities } from "../../../base/activity.ts";
 import { useAlbum } from "../../../base/album.ts";
 import { askNara } from "../../../base/ask-nara.ts";
-import { findFriend, isMutedName } from "../../../base/friend-names.ts";
+import { findFriend } from "../../../base/friend-names.ts";
 import { Link, useViews } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { createPageInSight } from "../../../base/page-in-sight.ts";
@@ -14,9 +15,8 @@ import { NamesIn, PlainNamesIn } from "../../../components/nara-name.tsx";
 import { Rows } from "../../../components/part.tsx";
 import { Time } from "../../../components/time.tsx";
 import { writerOnCard } from "../../post/letters/unread-letters.tsx";
-import { souvenirsOf } from "../../post/souvenir.ts";
-import { friendStoriesOf, letterStoryId } from "./friend-stories.ts";
-import { byImportance, dayOf, type Story, storiesOf } from "./stories.ts";
+import { activitiesIn, souvenirsOf } from "../../post/souvenir.ts";
+import { byImportance, dayOf, letterStoryId, type Story, storiesOf } from "./stories.ts";
 
 const latestCount = 3;
 const storiesPerDay = 8;
@@ -105,7 +105,6 @@ export const useStories = (): Accessor<readonly ToldStory[]> => {
   const { view } = client;
   const album = useAlbum();
   const lastVisit = askNara("last-visit", () => ({})).value;
-  const isShown = (name?: string): boolean => !isMutedName(view, name);
   /** A story stays first after it is marked as read, so that no row moves while the person reads. */
   const unreadIds = new Set<string>();
   return createMemo(() => {
@@ -114,26 +113,18 @@ export const useStories = (): Accessor<readonly ToldStory[]> => {
       returnedAtMs: view.me.lastStartAtMs,
     };
     const wasAway = returnedAtMs - leftAtMs >= minAbsenceMs;
-    const stories = storiesOf(catalogue, {
-      myName: view.me.name,
-      startedAtMs: view.me.lastStartAtMs,
-      timeline: [...(lastVisit()?.news ?? []), ...view.timeline].filter(({ actor, about }) =>
-        isShown(actor ?? about),
-      ),
-      postcards: {
-        home: view.postcards.home,
-        carriedCards: view.postcards.carriedCards.filter(({ from }) => isShown(from)),
-      },
-      souvenirs: souvenirsOf(album.souvenirs(), view.me.id).filter(
-        ({ atMs }) => client.nowMs() - atMs < souvenirsForMs,
-      ),
-      kindOf: names.kindOf,
-    });
+    const { name: myName, id, lastStartAtMs: startedAtMs } = view.me;
+    const souvenirs = souvenirsOf(album.souvenirs(), id).filter(
+      ({ atMs }) => client.nowMs() - atMs < souvenirsForMs,
+    );
+    const stories = storiesOf(
+      [...activitiesIn(souvenirs, myName), ...listActivities(view, lastVisit()?.news)],
+      { catalogue, myName, startedAtMs, kindOf: names.kindOf },
+    );
     const isWhileAway = ({ atMs }: Story) => wasAway && atMs > leftAtMs && atMs < returnedAtMs;
-    const ofFriends = friendStoriesOf(catalogue, view.friends, view.me.name);
-    for (const { id, isUnread } of ofFriends) if (isUnread) unreadIds.add(id);
-    const first = ofFriends.filter(({ id, isWaiting }) => isWaiting || unreadIds.has(id));
-    const others = [...stories, ...ofFriends.filter((story) => !first.includes(story))];
+    for (const story of stories) if (story.isUnread) unreadIds.add(story.id);
+    const first = stories.filter((story) => story.isWaiting || unreadIds.has(story.id));
+    const others = stories.filter((story) => !first.includes(story));
     return [
       ...latestFirst(first).map((story) => ({ ...story, isFirst: true })),
       ...byImportance(others),

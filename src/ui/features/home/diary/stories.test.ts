@@ -1,37 +1,37 @@
 import { expect, test } from "vitest";
 import { loadCatalogue } from "../../../../locales/catalogue.ts";
-import type { TimelineEntry } from "../../../../nara/view/view.ts";
+import { type Activity, fromReturnedCard } from "../../../base/activity.ts";
 import type { NaraKind } from "../../../base/names.ts";
 import { sampleView } from "../../../testing/sample-view.ts";
-import { gameSouvenir, postcardSouvenir } from "../../post/souvenir.ts";
-import { byImportance, type StorySources, storiesOf } from "./stories.ts";
+import { activitiesIn, gameSouvenir, postcardSouvenir } from "../../post/souvenir.ts";
+import { byImportance, storiesOf } from "./stories.ts";
 
 const catalogue = await loadCatalogue("en");
 const evening = new Date(2026, 5, 10, 20).getTime();
 const kinds: Record<string, NaraKind> = { mochi: "me", ben: "person" };
 
-const entry = (minutesAgo: number, more: Partial<TimelineEntry>): TimelineEntry => ({
-  ...{
-    id: JSON.stringify([minutesAgo, more]),
-    kind: "social",
-    atMs: evening - minutesAgo * 60_000,
-  },
-  ...{ icon: "", text: "", detail: "", about: "", signed: true, isEvent: true, isMine: false },
-  ...more,
+const base = (minutesAgo: number, actor: string) => ({
+  id: `${minutesAgo} ${actor}`,
+  atMs: evening - minutesAgo * 60_000,
+  actor,
+  isMine: true,
 });
-const tease = (minutesAgo: number, actor: string, target: string, isOwnIdea = false) =>
-  entry(minutesAgo, {
-    ...{ action: "tease", actor, target, isOwnIdea, detail: "boo" },
-    isMine: [actor, target].includes("mochi"),
-  });
+const tease = (minutesAgo: number, actor: string, target: string, isOwnIdea = false): Activity => ({
+  ...base(minutesAgo, actor),
+  type: "tease",
+  target,
+  joke: "boo",
+  isOwnIdea,
+  isMine: [actor, target].includes("mochi"),
+});
 
-const stories = (timeline: readonly TimelineEntry[], more: Partial<StorySources> = {}) =>
+const stories = (activities: readonly Activity[]) =>
   byImportance(
-    storiesOf(catalogue, {
-      ...{ myName: "mochi", startedAtMs: 0, timeline, souvenirs: [] },
-      postcards: { home: [], carriedCards: [] },
+    storiesOf(activities, {
+      catalogue,
+      myName: "mochi",
+      startedAtMs: 0,
       kindOf: (name) => kinds[name] ?? "resident",
-      ...more,
     }),
   );
 /** Without the start of my nara, which is always last here. */
@@ -62,15 +62,15 @@ test("a tease that the nara of a person made by itself is told as its own idea",
       tease(2, "ben", "mochi", true),
     ]),
   ).toEqual([
-    "mochi teases owl / its own idea: “boo”",
-    "ben teases you / its own idea: “boo”",
+    "mochi teases owl / all by itself: “boo”",
+    "ben teases you / all by itself: “boo”",
     "you tease owl / “boo”",
   ]);
 });
 
 test("the howdys of residents are one story, and a person has its own", () => {
-  const howdys = ["fox", "ben", "owl", "fox"].map((about, at) =>
-    entry(9 - at, { kind: "howdy", about }),
+  const howdys = ["fox", "ben", "owl", "fox"].map(
+    (actor, at): Activity => ({ ...base(9 - at, actor), type: "howdy" }),
   );
   expect(told(howdys)).toEqual([
     "ben says howdy / and waves",
@@ -78,25 +78,47 @@ test("the howdys of residents are one story, and a person has its own", () => {
   ]);
 });
 
-test("events of the protocol have no story", () => {
-  const technical = ["ping", "seen", "checkpoint", "observation", "plaza", "key-conflict"] as const;
-  expect(told(technical.map((kind) => entry(1, { kind, isMine: true })))).toEqual([]);
+const game = {
+  ...base(1, "owl"),
+  type: "game",
+  game: { name: "owl", mine: "rock", theirs: "scissors", outcome: "won" },
+  isPlayedByUser: true,
+} as const;
+
+test("a game that my nara has played by itself has no story", () => {
+  expect(told([{ ...game, isPlayedByUser: false }])).toEqual([]);
 });
 
 test("games and postcards are told once, whether the nara or only the album remembers them", () => {
-  const words = {
-    text: "a game with owl",
-    detail: "rock against scissors: a win",
-  };
-  const game = entry(1, {
-    ...{ kind: "game", icon: "🪨", action: "won", about: "owl", isChallenger: true, ...words },
-  });
   const card = { id: "1", message: "hello", sentAtMs: 0, homeAtMs: evening, hops: [] };
   const view = sampleView(1, 0);
-  const souvenirs = [gameSouvenir(game, view), postcardSouvenir(card, view)];
-  const expected = ["your postcard is home / hello", `${words.text} / ${words.detail}`];
-  expect(told([], { souvenirs })).toEqual(expected);
-  expect(told([game], { souvenirs, postcards: { home: [card], carriedCards: [] } })).toEqual(
-    expected,
+  const kept = activitiesIn([gameSouvenir(game, view), postcardSouvenir(card, view)], "mochi");
+  const expected = [
+    "your postcard is back / hello",
+    expect.stringMatching(/^a game with owl . rock/),
+  ];
+  expect(told(kept)).toEqual(expected);
+  expect(told([...kept, game, fromReturnedCard(card, "mochi")])).toEqual(expected);
+});
+
+test("the letters of one friend are one row, which waits while one is sealed, like a game", () => {
+  const mail = { friendKey: "key", isUnread: true };
+  const letter = (minutesAgo: number): Activity => ({
+    ...base(minutesAgo, "ben"),
+    type: "letter",
+    isSealed: true,
+    mail,
+  });
+  const rows = stories([letter(3), letter(2), { ...base(1, "ben"), type: "my-turn", mail }]);
+  expect(rows.slice(0, -1)).toMatchObject([
+    { text: "ben made a move", link: { view: "game", subject: "key" }, isWaiting: true },
+    { text: "ben wrote to you", link: { view: "letters", subject: "key" }, isWaiting: true },
+  ]);
+});
+
+test("the pats of one day are added up", () => {
+  const pats = [1, 2].map(
+    (count): Activity => ({ ...base(count, "mochi"), type: "pats", count, isUnread: true }),
   );
+  expect(told(pats)).toEqual([expect.stringMatching(/^three \w+ patted you/i)]);
 });

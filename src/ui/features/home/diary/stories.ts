@@ -1,16 +1,12 @@
-/**
- * Tells what happened in everyday words. Each story is one row of the diary. Events that need knowledge
- * of the protocol have no story; they are under the hood.
- */
+/** Words the activities for the diary. Each story is one row, and may stand for several activities. */
 
 import type { Catalogue } from "../../../../locales/catalogue.ts";
-import type { PostcardsView, TimelineEntry } from "../../../../nara/view/view.ts";
 import type { ViewName } from "../../../../shared/addresses.ts";
-import type { Souvenir } from "../../../base/album.ts";
+import type { Activity, ActivityOf } from "../../../base/activity.ts";
+import { subjectOf } from "../../../base/friend-names.ts";
 import { isNotableOwnIdea, type NaraKind } from "../../../base/names.ts";
 import { withJoke } from "../../../components/with-joke.ts";
 import { answerLink } from "../../post/answers.ts";
-import { playedGameOf, returnedCards } from "../../post/souvenir.ts";
 
 export interface Story {
   /** Stories with the same id tell the same thing, and only the latest one is shown. */
@@ -28,29 +24,55 @@ export interface Story {
   readonly isAboutMe: boolean;
   /** Another person did it, and not a nara by itself. */
   readonly isByPerson: boolean;
+  /** News from friends or readers that the user has not seen yet. */
+  readonly isUnread?: boolean;
+  /** It waits until the user opens a letter or chooses a hand. */
+  readonly isWaiting?: boolean;
 }
 
-export interface StorySources {
+export interface StoryContext {
+  readonly catalogue: Catalogue;
   readonly myName: string;
   readonly startedAtMs: number;
-  readonly timeline: readonly TimelineEntry[];
-  readonly postcards: Pick<PostcardsView, "home" | "carriedCards">;
-  /** Those of my nara. It forgets its games and postcards when it stops, but the album does not. */
-  readonly souvenirs: readonly Souvenir[];
   kindOf(name: string): NaraKind;
 }
 
 /** The latest first. There is always at least one: my nara has woken up. */
-export const storiesOf = (catalogue: Catalogue, sources: StorySources): readonly Story[] => {
-  const all = [
-    ...ownStories(catalogue, sources),
-    ...sources.timeline.flatMap((entry) => storyOf(catalogue, entry, sources) ?? []),
-    ...presenceStories(catalogue, sources),
-  ].sort((one, other) => one.atMs - other.atMs);
-  return [...new Map(all.map((story) => [story.id, story])).values()].sort(
-    (one, other) => other.atMs - one.atMs,
-  );
-};
+export function storiesOf(
+  activities: readonly Activity[],
+  context: StoryContext,
+): readonly Story[] {
+  const { catalogue, myName, startedAtMs, kindOf } = context;
+  const start: Story = {
+    ...catalogue.diary.start(myName),
+    id: "start",
+    atMs: startedAtMs,
+    naras: [myName],
+    link: { view: "me" },
+    isAboutMe: false,
+    isByPerson: false,
+  };
+  const stories = new Map([[start.id, start]]);
+  for (const activity of activities.toSorted((a, b) => a.atMs - b.atMs)) {
+    const wording = wordingOf(activity, activities, context);
+    if (wording === undefined) continue;
+    const { id, atMs, actor, target, isMine, mail } = activity;
+    const subject = mail ? subjectOf({ key: mail.friendKey }) : actor === myName ? target : actor;
+    const story: Story = {
+      id,
+      atMs,
+      naras: target === undefined ? [actor] : [actor, target],
+      detail: "",
+      link: subject === undefined ? { view: "me" } : { view: "nara", subject },
+      isAboutMe: isMine,
+      isByPerson: mail !== undefined || kindOf(actor) === "person",
+      isUnread: mail?.isUnread ?? false,
+      ...wording,
+    };
+    stories.set(story.id, story);
+  }
+  return [...stories.values()].sort((a, b) => b.atMs - a.atMs);
+}
 
 const hourMs = 3_600_000;
 
@@ -66,134 +88,124 @@ export const byImportance = (stories: readonly Story[]): readonly Story[] => {
 
 export const dayOf = (atMs: number): string => new Date(atMs).toDateString();
 
-/** Teases, waves, stamps, games and trends. */
-function storyOf(
-  { diary: texts, jokes }: Catalogue,
-  entry: TimelineEntry,
-  { myName, kindOf }: StorySources,
-): Story | undefined {
-  const { id, kind, atMs, action, about, actor = "", target = "", text, detail } = entry;
-  if (kind === "game") {
-    return gameStory(texts, about, entry, kindOf(about) === "person");
-  }
-  if (kind === "trend") {
-    const naras = [myName, about];
-    const link = { view: "me" } as const;
-    return { id, atMs, naras, text, detail, link, isAboutMe: false, isByPerson: false };
-  }
-  if (action !== "tease" && action !== "wave" && action !== "stamp") return undefined;
-  const isOwnIdea = isNotableOwnIdea(entry, kindOf);
-  const toWhom = target === myName ? null : target;
-  const joke = texts.quoted(withJoke(jokes, entry));
-  return {
-    id: action === "wave" ? `wave ${actor} ${target} ${dayOf(atMs)}` : id,
-    atMs,
-    naras: [actor, target],
-    text:
-      actor === myName && !isOwnIdea
-        ? texts.byYou[action](target)
-        : texts.byOther[action](actor, toWhom),
-    detail: { tease: isOwnIdea ? texts.ownIdea(joke) : joke, wave: detail, stamp: entry.icon }[
-      action
-    ],
-    link: { view: "nara", subject: actor === myName ? target : actor },
-    isAboutMe: entry.isMine,
-    isByPerson: !isOwnIdea && kindOf(actor) === "person",
-  };
-}
+export const letterStoryId = (friendKey: string): string => `letter ${friendKey}`;
 
-const gameStory = (
-  texts: Catalogue["diary"],
-  opponent: string,
-  { atMs, detail }: Pick<TimelineEntry, "atMs" | "detail">,
-  isByPerson: boolean,
-): Story => ({
-  id: `game ${opponent} ${dayOf(atMs)}`,
-  atMs,
-  naras: [opponent],
-  text: texts.gameWith(opponent),
-  detail,
-  link: { view: "game", subject: opponent },
-  isAboutMe: true,
-  isByPerson,
-});
+/** The text of a story, and what differs from the defaults in `storiesOf`. */
+type StoryWording = Pick<Story, "text"> & Partial<Story>;
 
-/** What is not in the timeline: the start, the messages of postcards, and the games of earlier visits. */
-function ownStories(catalogue: Catalogue, sources: StorySources): readonly Story[] {
-  const { diary: texts } = catalogue;
-  const { myName, postcards, souvenirs, kindOf } = sources;
-  const mine = { naras: [myName], detail: "", isAboutMe: true, isByPerson: false };
-  return [
-    {
-      ...texts.start(myName),
-      id: "start",
-      atMs: sources.startedAtMs,
-      naras: [myName],
-      link: { view: "me" },
-      isAboutMe: false,
-      isByPerson: false,
-    },
-    ...returnedCards(souvenirs, postcards.home).map(({ id, message, homeAtMs }) => ({
-      ...mine,
-      id,
-      atMs: homeAtMs,
-      text: texts.postcardHome,
-      message,
-      link: { view: "postcard", subject: id } as const,
-    })),
-    ...postcards.carriedCards.map(({ from, message, atMs }) => ({
-      ...mine,
-      // The page "Post" opens the latest one of each writer.
-      id: `postcard ${from}`,
-      atMs,
-      naras: [from],
-      text: texts.postcardFrom(from),
-      message,
-      link: answerLink(from),
-      // My nara carries every postcard, also those for others.
-      isAboutMe: message.includes(myName) || kindOf(from) === "person",
-      isByPerson: kindOf(from) === "person",
-    })),
-    ...souvenirs.flatMap((souvenir) => {
-      const game = playedGameOf(souvenir);
-      if (game === undefined) return [];
-      const words = texts.game(game.name, game.mine, game.theirs, game.outcome);
-      return gameStory(
-        texts,
-        game.name,
-        { ...words, atMs: souvenir.atMs },
-        kindOf(game.name) === "person",
+/** Undefined for activities that only the scene shows. */
+function wordingOf(
+  activity: Activity,
+  all: readonly Activity[],
+  context: StoryContext,
+): StoryWording | undefined {
+  const { catalogue, myName, kindOf } = context;
+  const { diary: texts, friendNews } = catalogue;
+  const { actor, mail } = activity;
+  const day = dayOf(activity.atMs);
+  const subject = mail ? subjectOf({ key: mail.friendKey }) : actor;
+  const act = (type: "tease" | "wave" | "stamp", target: string, isOwnIdea = false): string =>
+    actor === myName && !isOwnIdea
+      ? texts.byYou[type](target)
+      : texts.byOther[type](actor, target === myName ? null : target);
+
+  switch (activity.type) {
+    case "howdy":
+    case "arrival":
+    case "goodbye":
+      return presenceWording(activity.type, activity, all, context);
+    case "tease": {
+      const isOwnIdea = isNotableOwnIdea(activity, kindOf);
+      const joke = texts.quoted(
+        withJoke(catalogue.jokes, { action: "tease", detail: activity.joke }),
       );
-    }),
-  ];
+      const text = act("tease", activity.target, isOwnIdea);
+      return isOwnIdea
+        ? { text, detail: texts.ownIdea(joke), isByPerson: false }
+        : { text, detail: joke };
+    }
+    case "wave": {
+      const id = `wave ${subject} ${activity.target} ${day}`;
+      return { id, text: act("wave", activity.target), detail: mail ? friendNews.wave : "" };
+    }
+    case "stamp":
+      return { text: act("stamp", activity.target), detail: activity.stamp };
+    case "postcard-home": {
+      const { id, message } = activity.card;
+      return { text: texts.postcardHome, message, link: { view: "postcard", subject: id } };
+    }
+    case "postcard-carried": {
+      const { message } = activity.card;
+      // My nara carries every postcard, also those for others. Post opens the latest of each writer.
+      const isAboutMe = message.includes(myName) || kindOf(actor) === "person";
+      const text = texts.postcardFrom(actor);
+      return { id: `postcard ${actor}`, text, message, link: answerLink(actor), isAboutMe };
+    }
+    case "game": {
+      if (!activity.isPlayedByUser) return undefined;
+      const { mine, theirs, outcome } = activity.game;
+      const { detail } = texts.game(actor, mine, theirs, outcome);
+      const id = mail ? activity.id : `game ${actor} ${day}`;
+      return { id, text: texts.gameWith(actor), detail, link: { view: "game", subject } };
+    }
+    case "my-turn":
+      return { ...friendNews.myTurn(actor), link: { view: "game", subject }, isWaiting: true };
+    case "trend": {
+      if (activity.words === undefined) return undefined;
+      const { founder, ...words } = activity.words;
+      return { ...words, naras: [myName, founder], isAboutMe: false };
+    }
+    case "letter":
+      return {
+        id: letterStoryId(mail?.friendKey ?? actor),
+        text: friendNews.letter(actor),
+        detail: activity.isSealed ? friendNews.sealed : friendNews.read,
+        link: { view: "letters", subject },
+        isUnread: false,
+        isWaiting: activity.isSealed,
+      };
+    case "new-friend":
+      return { id: `accept ${subject}`, ...friendNews.accepted(actor) };
+    case "pats": {
+      const ofDay = onSameDay(activity, all);
+      const count = ofDay.reduce((sum, pats) => sum + pats.count, 0);
+      const isUnread = ofDay.some((pats) => pats.isUnread);
+      return { id: `pats ${day}`, ...friendNews.pats(count), isByPerson: true, isUnread };
+    }
+    default:
+      return undefined;
+  }
 }
 
-/** Who greeted, came or left. Each person has a row. What all others did on one day is one row. */
-function presenceStories(
-  { diary: texts, common }: Catalogue,
-  { timeline, myName, kindOf }: StorySources,
-): readonly Story[] {
-  const groups = new Map<string, Story>();
-  for (const { kind, about, atMs } of timeline) {
-    if ((kind !== "howdy" && kind !== "hey-there" && kind !== "chau") || about === myName) continue;
-    const isByPerson = kindOf(about) === "person";
-    const id = isByPerson ? `presence ${about} ${dayOf(atMs)}` : `${kind} ${dayOf(atMs)}`;
-    const naras = [...new Set([about, ...(groups.get(id)?.naras ?? [])])];
-    const { one, many, detail } = texts.presence[kind];
-    groups.set(id, {
-      id,
-      atMs,
-      naras,
-      ...(naras.length === 1
-        ? { text: one(about), detail, link: { view: "nara", subject: about } }
-        : {
-            text: many(naras.length),
-            detail: common.listNames(naras),
-            link: { view: "neighbours" },
-          }),
-      isAboutMe: false,
-      isByPerson,
-    });
-  }
-  return [...groups.values()];
+/** Each person who greeted, came or left has a row. What all others did on one day is one row. */
+function presenceWording(
+  type: keyof Catalogue["diary"]["presence"],
+  activity: Activity,
+  all: readonly Activity[],
+  { catalogue: { diary, common }, kindOf }: StoryContext,
+): StoryWording {
+  const { actor } = activity;
+  const day = dayOf(activity.atMs);
+  const { one, many, detail } = diary.presence[type];
+  const single = { text: one(actor), detail, isAboutMe: false };
+  if (kindOf(actor) === "person") return { ...single, id: `presence ${actor} ${day}` };
+  const id = `${type} ${day}`;
+  const actors = onSameDay(activity, all).map((other) => other.actor);
+  const naras = [...new Set(actors.reverse())].filter((name) => kindOf(name) !== "person");
+  if (naras.length === 1) return { ...single, id };
+  const link = { view: "neighbours" } as const;
+  return { ...single, id, naras, text: many(naras.length), detail: common.listNames(naras), link };
 }
+
+/** The activities of the same type on the same day, including this one. */
+const onSameDay = <Type extends Activity["type"]>(
+  { type, atMs }: ActivityOf<Type>,
+  all: readonly Activity[],
+): readonly ActivityOf<Type>[] => {
+  const startMs = new Date(atMs).setHours(0, 0, 0, 0);
+  const endMs = new Date(atMs).setHours(24, 0, 0, 0);
+  return all.filter(
+    (other): other is ActivityOf<Type> =>
+      other.type === type && other.atMs >= startMs && other.atMs < endMs,
+  );
+};

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { profile as texts } from "../../../../locales/en/neighbours.ts";
 import { profile as spanish } from "../../../../locales/es/neighbours.ts";
-import { handIcons } from "../../../../worker/protocol.ts";
 import { sampleView } from "../../../testing/sample-view.ts";
+import { gameWith } from "../../game/game-result.ts";
 import { gameSouvenir, postcardSouvenir } from "../../post/souvenir.ts";
 import { sharedMemories } from "./shared-memories.ts";
 
@@ -37,20 +37,14 @@ test("two naras remember only what they did together", () => {
 
 test("games and postcards in the album count, although the nara has forgotten them", () => {
   const view = sampleView(1, nowMs);
-  const game = (about: string, action: string) =>
-    gameSouvenir(
-      {
-        ...{ id: "", kind: "game", atMs: nowMs, icon: handIcons.rock, text: "", detail: "" },
-        ...{ about, action, signed: true, isEvent: false, isMine: true },
-      },
-      view,
-    );
+  const game = (name: string, theirs: "rock" | "paper" | undefined) =>
+    gameSouvenir({ atMs: nowMs, game: gameWith(name, "rock", theirs) }, view);
   const hops = [{ nara: "ann", stamp: "🌟", atMs: 0, signature: "" }];
   const card = { id: "1", message: "", sentAtMs: 0, homeAtMs: nowMs - 7_200_000, hops };
   const album = [
-    game("ann", "lost"),
-    game("ann", "forfeited"),
-    game("bob", "drawn"),
+    game("ann", "paper"),
+    game("ann", undefined),
+    game("bob", "rock"),
     postcardSouvenir(card, view),
   ];
   expect(sharedMemories(texts, "ann", stranger, album, nowMs)).toEqual([

@@ -1,16 +1,15 @@
 import { expect, test } from "vitest";
 import { loadCatalogue } from "../../../../locales/catalogue.ts";
-import type { TimelineEntry } from "../../../../nara/view/view.ts";
+import type { Activity } from "../../../base/activity.ts";
 import type { Souvenir } from "../../../base/album.ts";
 import { sampleChain, sampleView } from "../../../testing/sample-view.ts";
 import {
   checkpointSouvenir,
   gameSouvenir,
-  gamesOfPerson,
   postcardOf,
   postcardSouvenir,
+  souvenirsIn,
   souvenirsOf,
-  stampSouvenirs,
 } from "../souvenir.ts";
 import { wordsOf } from "./souvenir-words.ts";
 
@@ -20,14 +19,17 @@ const view = sampleView(6, 1_800_000_000_000);
 const [card] = view.postcards.home;
 if (card === undefined) throw new Error("the sample has no postcard");
 const postcard = postcardSouvenir(card, view);
-const gameLine: TimelineEntry = {
-  ...{ id: "line-1", kind: "game", atMs: 0, icon: "🪨", action: "won", about: "bob" },
-  ...{ text: "", detail: "", signed: true, isEvent: false, isMine: true, isChallenger: true },
-};
-const game = (atMs: number) => gameSouvenir({ ...gameLine, atMs }, view);
+const base = { id: "", atMs: 0, actor: "bob", isMine: true };
+const played = {
+  ...base,
+  type: "game",
+  game: { name: "bob", mine: "rock", theirs: "scissors", outcome: "won" },
+  isPlayedByUser: true,
+} as const;
+const game = (atMs: number) => gameSouvenir({ ...played, atMs }, view);
 
 test("a game that my nara has played by itself is no souvenir", () => {
-  expect(gamesOfPerson([{ ...gameLine, isChallenger: false }, gameLine])).toEqual([gameLine]);
+  expect(souvenirsIn([{ ...played, isPlayedByUser: false }, played], [], view)).toEqual([game(0)]);
 });
 
 test("the souvenirs of a nara that lived here before are not those of my nara", () => {
@@ -77,17 +79,20 @@ test("a checkpoint has a mark of each nara that signed it", () => {
 });
 
 const signedByBob = { ...card, hops: [{ nara: "bob", stamp: "⭐", atMs: 1, signature: "" }] };
-const answerOf = (actor: string, atMs: number): TimelineEntry => ({
-  ...gameLine,
-  ...{ id: `${actor} ${atMs}`, kind: "social", action: "stamp", icon: "🌸", atMs, actor },
+const answerOf = (actor: string, atMs: number): Activity => ({
+  ...base,
+  type: "stamp",
+  stamp: "🌸",
+  atMs,
+  actor,
   target: view.me.name,
 });
-const stampsOf = (timeline: readonly TimelineEntry[], answers: readonly string[] = []) => {
-  const carriedCards = answers.map((answer, at) => ({
-    ...{ id: `card ${at}`, from: "crow", message: "rain", atMs: at, answer, hops: [] },
-  }));
-  const postcards = { ...view.postcards, carriedCards };
-  return stampSouvenirs([signedByBob], { ...view, timeline, postcards });
+const stampsOf = (received: readonly Activity[], answers: readonly string[] = []) => {
+  const carried = answers.map((answer, at): Activity => {
+    const card = { id: `card ${at}`, from: "crow", message: "rain", atMs: at, answer, hops: [] };
+    return { ...base, type: "postcard-carried", card };
+  });
+  return souvenirsIn([...carried, ...received], [signedByBob], view);
 };
 const told = (one: Souvenir) => [
   wordsOf(english, one, String).title,

@@ -1,15 +1,8 @@
 /** Puts the souvenirs of the nara into the album while a page is open. */
 import { type Accessor, createEffect, createMemo, createSignal, on } from "solid-js";
+import { listActivities } from "../../../base/activity.ts";
 import type { NaraClient } from "../../../base/nara-client.ts";
-import {
-  checkpointSouvenir,
-  gameSouvenir,
-  gamesOfPerson,
-  postcardSouvenir,
-  returnedCards,
-  souvenirsOf,
-  stampSouvenirs,
-} from "../souvenir.ts";
+import { checkpointSouvenir, returnedCards, souvenirsIn, souvenirsOf } from "../souvenir.ts";
 
 /**
  * Adds the present souvenirs, and later each new one, until the component that called this is removed.
@@ -21,24 +14,21 @@ export const keepSouvenirs = (
 ): Accessor<string | undefined> => {
   const [error, setError] = createSignal<string>();
   const { view } = client;
-  const games = () => gamesOfPerson(view.timeline);
+  const activities = createMemo(() => listActivities(view));
+  /** Changes whenever there may be a new souvenir. */
   const latest = (): string =>
     [
-      ...[view.me.id, view.postcards.home[0]?.id, games().at(-1)?.atMs],
-      view.postcards.carriedCards.map(({ answer }) => answer).join(""),
-      view.timeline.findLast(({ action, isMine }) => action === "stamp" && isMine)?.id,
+      view.me.id,
+      ...souvenirsIn(activities(), [], view).map(({ id }) => id),
+      activities().findLast(({ type, isMine }) => type === "stamp" && isMine)?.id,
       view.memory.kinds.find(({ kind }) => kind === "checkpoint")?.held,
     ].join();
 
   const keep = async () => {
-    const found = [
-      ...view.postcards.home.map((card) => postcardSouvenir(card, view)),
-      ...games().map((line) => gameSouvenir(line, view)),
-    ];
     const album = await client.ask("listSouvenirs", []);
     if (!album.ok) return album;
-    const kept = souvenirsOf(album.value, view.me.id);
-    found.push(...stampSouvenirs(returnedCards(kept, view.postcards.home), view));
+    const ownCards = returnedCards(souvenirsOf(album.value, view.me.id), view.postcards.home);
+    const found = [...souvenirsIn(activities(), ownCards, view)];
     const checkpoints = await client.ask("checkpoints", { name: view.me.name });
     if (checkpoints.ok) {
       found.push(...checkpoints.value.map((one) => checkpointSouvenir(one, view)));

@@ -1,0 +1,89 @@
+import { expect, test } from "vitest";
+import type { SocialPayload } from "../../nara/events/social.ts";
+import { describeEvent, newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
+import { lineOf } from "../../nara/view/event-entries.ts";
+import type { TimelineEntry } from "../../nara/view/view.ts";
+import { type NaraView, withDelta } from "../../nara/view/view-parts.ts";
+import { sampleFriend } from "../testing/sample-friends.ts";
+import { quietView, sampleNews } from "../testing/sample-news.ts";
+import { sampleNeighbour } from "../testing/sample-view.ts";
+import { listActivities } from "./activity.ts";
+
+const nowMs = 1e12;
+const view = quietView(nowMs);
+const me = view.me.name;
+
+const entryOf = (event: SyncEvent, atMs = nowMs): TimelineEntry => ({
+  ...describeEvent(event),
+  ...lineOf(event, me),
+  id: event.id,
+  atMs,
+  signed: true,
+});
+const social = (payload: Partial<SocialPayload>) =>
+  entryOf(newSyncEvent("social", 1n, { type: "observation", ...payload }));
+const report = (type: string, observer: string, subject: string, online_state = "") =>
+  entryOf(newSyncEvent("observation", 1n, { type, observer, subject, online_state }));
+const feedOf = (timeline: readonly TimelineEntry[], base: NaraView = view) =>
+  listActivities({ ...base, timeline });
+
+test("a stamp names its sender, the writer of the postcard, and the stamp", () => {
+  expect(feedOf([social({ actor: "fox", target: me, reason: "stamp 🌸" })])).toMatchObject([
+    { type: "stamp", actor: "fox", target: me, stamp: "🌸", isMine: true },
+  ]);
+});
+
+test("reasons that somebody has made up, and the routine of the protocol, are no activities", () => {
+  const reasons = ["toString", "constructor", "anything", "offline", "journey-timeout"];
+  expect(feedOf(reasons.map((reason) => social({ actor: "fox", target: "owl", reason })))).toEqual(
+    [],
+  );
+});
+
+test("a report is about its subject, and my nara's own absence is no activity", () => {
+  const missing = (observer: string, subject: string) =>
+    feedOf([report("status-change", observer, subject, "MISSING")]);
+  expect(missing(me, "fox")).toMatchObject([{ type: "missing", actor: "fox", isMine: false }]);
+  expect(missing("fox", me)).toEqual([]);
+});
+
+test("a restart that was reported after an arrival is the same activity", () => {
+  const typesAfter = (agoMs: number) =>
+    feedOf([
+      entryOf(newSyncEvent("hey-there", 1n, { From: "fox" }), nowMs - agoMs),
+      report("restart", "owl", "fox"),
+    ]).map(({ type }) => type);
+  expect(typesAfter(48_000)).toEqual(["arrival"]);
+  expect(typesAfter(600_000)).toEqual(["arrival", "restart"]);
+});
+
+test("the hops of a postcard that my nara has carried are not listed again", () => {
+  const carried = withDelta(view, sampleNews("postcard-passes", view, nowMs));
+  const target = carried.postcards.carriedCards[0]!.from;
+  const hop = social({ actor: "owl", target, reason: "journey-pass" });
+  expect(feedOf([hop])).toMatchObject([{ type: "postcard-hop" }]);
+  expect(feedOf([hop], carried)).toMatchObject([{ type: "postcard-carried", actor: target }]);
+});
+
+test("mail names the friend by key, and a game waits for my hand before it has a result", () => {
+  const ben = sampleNeighbour(1, nowMs);
+  const feed = (...friend: Parameters<typeof sampleFriend>) =>
+    listActivities({ ...view, friends: { ...view.friends, ...sampleFriend(...friend) } });
+  expect(feed(ben, [{ type: "wave" }])).toMatchObject([
+    { type: "wave", actor: ben.name, mail: { friendKey: ben.publicKey, isUnread: true } },
+  ]);
+  const [game, moves] = [{ id: "game", atMs: 0 }, [{ type: "move", text: "game" }]] as const;
+  expect(feed(ben, moves, { game: { ...game, is: "my turn" } })).toMatchObject([
+    { type: "my-turn" },
+  ]);
+  const over = { ...game, is: "over", mine: "rock", theirs: "paper", outcome: "lost" } as const;
+  expect(feed(ben, moves, { lastResult: over })).toMatchObject([
+    { type: "game", game: { outcome: "lost" }, isPlayedByUser: true },
+  ]);
+});
+
+test("what a muted nara does is left out", () => {
+  const { name, publicKey: key } = view.neighbours[0]!;
+  const muting = { ...view, friends: { ...view.friends, muted: [{ name, key }] } };
+  expect(feedOf([social({ actor: name, target: me, reason: "wave" })], muting)).toEqual([]);
+});
