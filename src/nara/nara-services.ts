@@ -15,6 +15,7 @@ import {
   createCheckpoints,
 } from "./services/checkpoints/checkpoints.ts";
 import { createCoordinates } from "./services/coordinates/coordinates.ts";
+import { createDreams } from "./services/dreams/dreams.ts";
 import { createFriends } from "./services/friends/friends.ts";
 import { createDirectMessages, type DirectMessages } from "./services/gossip/direct.ts";
 import { createGossip, type Gossip } from "./services/gossip/gossip.ts";
@@ -245,6 +246,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
         social,
         postcards,
         friends,
+        dreams: createDreams({ sync, aura: () => presence.own.aura() }),
       }),
       ...parts.extraServices,
       presence.service,

@@ -91,11 +91,12 @@ test("a postcard travels through residents and another page, and returns with al
   await alice.page.close({ runBeforeUnload: true });
   await later.goto(`${server.url}/album`);
   const album = later.getByRole("dialog", { name: "Album" });
+  await album.getByText("greetings from the hill").click();
   await expect(album.getByRole("img", { name: /^greetings from the hill/ })).toBeVisible();
   await expect(album).toContainText(`Stamp from ${shortName(bob.name)}`);
   expect(await complaintsOf(later)).toEqual([]);
   const download = later.waitForEvent("download");
-  await album.getByRole("button", { name: "Share as a picture: Postcard" }).click();
+  await album.getByRole("button", { name: "Share" }).click();
   expect((await download).suggestedFilename()).toBe(`${alice.name}-postcard.png`);
 });
 

@@ -2,7 +2,7 @@
  * The titles and captions of dreams. They are loaded on demand, so index.ts does not export them.
  * In a caption the nara speaks: lower case, short and deadpan. Each language has its own jokes.
  */
-import type { Place } from "../../nara/services/dreams/places.ts";
+import type { Occasion, Place } from "../../nara/services/dreams/places.ts";
 
 export interface PlaceTexts {
   /** Also the alternative text of the picture. */
@@ -218,4 +218,38 @@ export const places: Readonly<Record<Place, PlaceTexts>> = {
       (name) => `${name} dropped in. well, up`,
     ],
   },
+};
+
+/** What an empty slot of the album says. */
+export const hints: Readonly<Record<Occasion, string>> = {
+  game: "after a game",
+  postcard: "after a postcard",
+  present: "after a present",
+  friend: "with a friend",
+  "two-friends": "with two friends",
+  letter: "after a letter",
+  sunday: "on a Sunday",
+  "full-moon": "under a full moon",
+  birthday: "on a birthday",
+};
+
+export const labels = {
+  title: "Today's dream",
+  dreams: "Dreams",
+  undiscovered: "Not discovered yet",
+  lastNight: "Last night's dream",
+  napDream: "A daydream",
+  newPlace: (count: number, total: number) => `New place, ${count} of ${total}`,
+  /** @param hour 0–23 */
+  greeting: (hour: number): string =>
+    hour < 12 ? "Good morning" : hour < 18 ? "Good afternoon" : "Good evening",
+  wakeUp: "Wake up",
+  afterNap: "Saved in your album. There will be a new dream tomorrow.",
+  sendTo: (name: string) => `Send to ${name}`,
+  otherFriends: "Other friends",
+  sent: (name: string) => `On its way to ${name}.`,
+  share: "Share",
+  sleepy: "Your nara looks sleepy. When it sleeps, it dreams.",
+  napping: "Shh…",
+  takeNap: "Take a nap",
 };

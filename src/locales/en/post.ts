@@ -59,15 +59,14 @@ export const postcards = {
 /** The album and its souvenirs. */
 export const album = {
   title: "Album",
-  empty: <Part>(postLink: (words: string) => Part) => [
-    "The album is empty. ",
-    postLink("Send a postcard"),
-    ", or play with a neighbour.",
-  ],
-  list: "Souvenirs, latest first",
+  collected: (count: number, total: number) => `${count} of ${total}`,
+  postcards: "Postcards",
+  postcardHint: "send a postcard",
+  keepsakes: "Keepsakes",
+  keepsakeHint: "play a game",
   showMore: "Show more",
-  room: (count: number) =>
-    `The album has room for ${count} souvenirs of each kind. Then a new one replaces the oldest.`,
+  showJourney: "See its journey",
+  share: "Share",
   postcardTitle: (journey: string) => `Postcard, ${journey}`,
   stampFor: (name: string) => `Stamp for ${name}`,
   stampFrom: (name: string) => `Stamp from ${name}`,
@@ -77,13 +76,7 @@ export const album = {
   gameTitle: (name: string) => `Game with ${name}`,
   /** For people who cannot see the picture. */
   description: (text: string, names: readonly string[]) =>
-    `${text} With marks of ${common.listNames(names)}.`,
-  introduction:
-    "Postcards, stamps, games and certificates. Your nara forgets, but the album keeps them.",
+    `${text} Postmarked by ${common.listNames(names)}.`,
   certificateTitle: (signers: number) => `Certificate, signed by ${common.count(signers)} naras`,
   certificateText: (awakeMs: number) => `The neighbours agree: awake for ${common.age(awakeMs)}.`,
-  share: <Part>(title: string, hidden: (words: string) => Part) => [
-    "Share",
-    hidden(` as a picture: ${title}`),
-  ],
 };

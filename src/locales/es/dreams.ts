@@ -215,3 +215,34 @@ export const places: typeof english.places = {
     ],
   },
 };
+
+export const hints: typeof english.hints = {
+  game: "tras una partida",
+  postcard: "tras una postal",
+  present: "tras un regalo",
+  friend: "con un amigo",
+  "two-friends": "con dos amigos",
+  letter: "tras una carta",
+  sunday: "un domingo",
+  "full-moon": "con luna llena",
+  birthday: "en un cumpleaños",
+};
+
+export const labels: typeof english.labels = {
+  title: "El sueño de hoy",
+  dreams: "Sueños",
+  undiscovered: "Aún sin descubrir",
+  lastNight: "El sueño de anoche",
+  napDream: "Un sueño de siesta",
+  newPlace: (count, total) => `Lugar nuevo, ${count} de ${total}`,
+  greeting: (hour) => (hour < 13 ? "Buenos días" : hour < 20 ? "Buenas tardes" : "Buenas noches"),
+  wakeUp: "Despertar",
+  afterNap: "Guardado en tu álbum. Mañana habrá un sueño nuevo.",
+  sendTo: (name) => `Enviar a ${name}`,
+  otherFriends: "Otros amigos",
+  sent: (name) => `Ya va de camino a ${name}.`,
+  share: "Compartir",
+  sleepy: "Tu nara tiene sueño. Y cuando duerme, sueña.",
+  napping: "Chist…",
+  takeNap: "Echar la siesta",
+};

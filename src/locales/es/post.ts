@@ -54,15 +54,14 @@ export const postcards: typeof english.postcards = {
 
 export const album: typeof english.album = {
   title: "Álbum",
-  empty: (postLink) => [
-    "El álbum está vacío. ",
-    postLink("Envía una postal"),
-    " o juega con un vecino.",
-  ],
-  list: "Souvenirs, el más reciente primero",
-  showMore: "Mostrar más",
-  room: (count) =>
-    `En el álbum caben ${count} souvenirs de cada tipo. Después, uno nuevo reemplaza al más antiguo.`,
+  collected: (count, total) => `${count} de ${total}`,
+  postcards: "Postales",
+  postcardHint: "envía una postal",
+  keepsakes: "Recuerdos",
+  keepsakeHint: "echa una partida",
+  showMore: "Ver más",
+  showJourney: "Ver su viaje",
+  share: "Compartir",
   postcardTitle: (journey) => `Postal, ${journey}`,
   stampFor: (name) => `Sello para ${name}`,
   stampFrom: (name) => `Sello de ${name}`,
@@ -71,9 +70,7 @@ export const album: typeof english.album = {
   stampReceived: (name, stamp) => `${name} respondió a tu postal con ${stamp}`,
   gameTitle: (name) => `Partida con ${name}`,
   description: (text, names) => `${text} Con matasellos de ${common.listNames(names)}.`,
-  introduction: "Postales, sellos, partidas y diplomas. Tu nara olvida, pero el álbum los guarda.",
   certificateTitle: (signers) =>
     `Diploma, firmado por ${signers === 1 ? "1 nara" : `${signers} naras`}`,
   certificateText: (awakeMs) => `Los vecinos confirman: despierto durante ${common.age(awakeMs)}.`,
-  share: (title, hidden) => ["Compartir", hidden(` como imagen: ${title}`)],
 };

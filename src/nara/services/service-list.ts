@@ -6,6 +6,7 @@
 import type { CommandsOf, ViewsOf } from "../runtime/service-api.ts";
 import { createAcquaintances } from "./acquaintances/acquaintances.ts";
 import { createBackup } from "./backup/backup.ts";
+import type { DreamsService } from "./dreams/dreams.ts";
 import type { FriendsService } from "./friends/friends.ts";
 import { createNotifications } from "./notifications/notifications.ts";
 import type { Postcards } from "./postcards/postcards.ts";
@@ -25,6 +26,7 @@ export const listServices = (connected: {
   social: Social;
   postcards: Postcards;
   friends: FriendsService;
+  dreams: DreamsService;
 }) =>
   [
     connected.sync,
@@ -33,6 +35,7 @@ export const listServices = (connected: {
     connected.social.service,
     connected.postcards.service,
     connected.friends,
+    connected.dreams,
     // These need only their context.
     createAlbum(),
     createPlant(),

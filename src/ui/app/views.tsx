@@ -18,6 +18,7 @@ import {
   type PageName,
   type ViewName,
 } from "../../shared/addresses.ts";
+import { dayOf } from "../base/calendar-day.ts";
 import { useNameOf } from "../base/friend-names.ts";
 import { basePath, isBehindHash, Link, putPageBelowSheet, useView } from "../base/navigation.tsx";
 import { followNotifications } from "../base/notifications.ts";
@@ -28,7 +29,6 @@ import { Part } from "../components/part.tsx";
 import { AuraSheet } from "../features/home/aura.tsx";
 import { Home } from "../features/home/home.tsx";
 import { recordMeetings } from "../features/residents/residents.tsx";
-import { dayOf } from "../features/scene/garden.ts";
 import { Announcements } from "./announcements.tsx";
 import { loadLater, preloadViews } from "./load-later.tsx";
 import { NavigationBar } from "./navigation-bar.tsx";

@@ -46,3 +46,5 @@ export const placeNames = Object.keys(places) as readonly Place[];
 
 /** Each place has this many captions that name nobody, followed by as many that name a companion. */
 export const captionsPerKind = 2;
+
+export const isPlace = (name: string): name is Place => Object.hasOwn(places, name);

@@ -1,5 +1,7 @@
 /** What a page shows about friends. Times are Unix milliseconds. */
+import * as v from "valibot";
 import { jokeKeyOfReason } from "../../events/joke-keys.ts";
+import { type DreamPicture, dreamPictureSchema } from "../../user-data/dream-picture.ts";
 import type { UserData } from "../../user-data/user-data.ts";
 import type { Score } from "../rock-paper-scissors/games-view.ts";
 import {
@@ -38,6 +40,8 @@ export interface MomentView {
   readonly state: MailState;
   /** The text of a letter, the key of the joke of a tease (events/joke-keys.ts), or the id of a game. */
   readonly text: string;
+  /** The picture in a letter, whose text is then the caption. */
+  readonly dream?: DreamPicture | undefined;
 }
 
 /** A game, at the position of its last move. */
@@ -128,7 +132,11 @@ export function momentOf(
   const { id, atMs, isMine, content } = message;
   const state = conversations.stateOf(key, message);
   const moment = { id, key, type: content.type, atMs, isMine, state };
-  if (content.type === "letter") return { ...moment, text: content.text };
+  if (content.type === "letter") {
+    // The page updates its view in place, so each moment gets its own copy.
+    const dream = content.dream && v.parse(dreamPictureSchema, content.dream);
+    return { ...moment, text: content.text, ...(dream && { dream }) };
+  }
   if (content.type === "tease") return { ...moment, text: jokeKeyOfReason("random", id) ?? "" };
   return { ...moment, text: content.type === "move" ? (content.game ?? id) : "" };
 }
@@ -221,7 +229,9 @@ function friendView({ card, sinceMs, secret }: Friend, sources: ViewSources): Fr
 const newsOf = (conversations: Conversations, key: string): readonly MomentView[] =>
   latestOf(Object.values(conversations.with(key).theirs), maxNews)
     .map((message) => momentOf(conversations, key, message))
-    .map((moment) => (moment.type === "letter" ? { ...moment, text: "" } : moment));
+    .map((moment) =>
+      moment.type === "letter" ? { ...moment, text: "", dream: undefined } : moment,
+    );
 
 export function friendsView(sources: ViewSources): FriendsView {
   const { userData, conversations, mailbox, myCard, nowMs } = sources;

@@ -12,6 +12,7 @@ import { keySchema } from "../../base/schemas.ts";
 import { cleanText, excessCharacters, isBlank } from "../../codec/written-text.ts";
 import { type ServiceContext, service } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
+import { type DreamPicture, dreamPictureSchema } from "../../user-data/dream-picture.ts";
 import type { Transaction } from "../../user-data/user-data.ts";
 import type { SyncService } from "../user-data/sync.ts";
 import { befriendingCommands } from "./befriending.ts";
@@ -33,7 +34,7 @@ import {
   sequenceFloors,
 } from "./conversations.ts";
 import { followFarFriends } from "./far-friends.ts";
-import { conversationView, friendsView, momentOf } from "./friends-view.ts";
+import { conversationView, friendsView, type MomentView, momentOf } from "./friends-view.ts";
 import { findCurrentGame, listGames } from "./games.ts";
 import { createInbox } from "./inbox.ts";
 import { letterLimit, maxMuted } from "./limits.ts";
@@ -153,12 +154,17 @@ function conversationCommands(nara: ServiceContext, conversations: Conversations
     return accept(momentOf(conversations, key, message));
   };
 
-  const writeLetter = (transaction: Transaction, key: string, written: string) => {
+  const writeLetter = (
+    transaction: Transaction,
+    key: string,
+    written: string,
+    dream?: DreamPicture,
+  ) => {
     const text = cleanText(written).trim();
     const excess = excessCharacters(text, letterLimit);
     if (isBlank(text)) return refuse(texts().emptyLetter);
     if (excess > 0) return refuse(texts().longLetter(letterLimit.characters, excess));
-    return send(transaction, key, { type: "letter", text });
+    return send(transaction, key, { type: "letter", text, ...(dream && { dream }) });
   };
 
   const greet = (transaction: Transaction, key: string, type: "wave" | "tease") => {
@@ -226,7 +232,15 @@ function conversationCommands(nara: ServiceContext, conversations: Conversations
 
   return {
     /** Succeeds when the device has persisted the letter. Its state is in `historyWith`. */
-    writeLetter: command({ takes: [keySchema, v.string()], ...withFriend(writeLetter) }),
+    writeLetter: command({
+      takes: [keySchema, v.string()],
+      ...withFriend<[string], MomentView>(writeLetter),
+    }),
+    /** Sends a letter with the picture of a dream, and its caption as the text. */
+    sendDream: command({
+      takes: [keySchema, v.string(), dreamPictureSchema],
+      ...withFriend<[string, DreamPicture], MomentView>(writeLetter),
+    }),
     greetFriend: command({
       takes: [keySchema, v.picklist(["wave", "tease"])],
       ...withFriend(greet),

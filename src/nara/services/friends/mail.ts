@@ -11,6 +11,7 @@ import { cleanText, cutText } from "../../codec/written-text.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import { cleanNickname } from "../../identity/nickname.ts";
 import { meshRequest } from "../../runtime/message-patterns.ts";
+import { dreamPictureSchema } from "../../user-data/dream-picture.ts";
 import { letterLimit } from "./limits.ts";
 
 export const newToken = (random: Random): string => bytesToHex(random.bytes(16));
@@ -49,7 +50,12 @@ const legacyMoveSchema = v.pipe(
 /** What stays in the history of two friends. */
 export const contentSchema = v.variant("type", [
   v.object({ type: v.picklist(["accept", "wave", "tease"]) }),
-  v.object({ type: v.literal("letter"), text: v.string() }),
+  v.object({
+    type: v.literal("letter"),
+    text: v.string(),
+    /** With a dream, the text is its caption. Version 0.2 shows only that. */
+    dream: v.optional(dreamPictureSchema),
+  }),
   moveSchema,
   legacyMoveSchema,
 ]);

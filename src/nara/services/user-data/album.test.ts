@@ -26,12 +26,12 @@ test("souvenirs of several pages and devices are listed once, newest first", asy
   });
 });
 
-test("a new game displaces the oldest game, and never a postcard", async () => {
+test("the album never drops a souvenir", async () => {
   const nara = createIdleNara();
-  const games = Array.from({ length: nara.view().album.maxPerKind }, (_, at) => souvenir(at + 2));
+  const games = Array.from({ length: 600 }, (_, at) => souvenir(at + 2));
   await nara.addSouvenirs([souvenir(0, "postcard"), souvenir(1)]);
   await nara.addSouvenirs(games);
   expect(await nara.listSouvenirs()).toMatchObject({
-    value: [...games.reverse(), souvenir(0, "postcard")],
+    value: [...games.reverse(), souvenir(1), souvenir(0, "postcard")],
   });
 });

@@ -1,4 +1,7 @@
-/** The album, with one immutable record per souvenir. Pages create souvenirs from what the view shows. */
+/**
+ * The album's souvenirs, with one immutable record for each. None is ever deleted. Pages create them from
+ * what the view shows.
+ */
 import * as v from "valibot";
 import { accept } from "../../base/outcome.ts";
 import { service } from "../../runtime/service.ts";
@@ -50,9 +53,6 @@ export type Souvenir = v.InferOutput<typeof souvenirSchema>;
 
 export const souvenirs = collection("souvenirs", souvenirSchema);
 
-/** The limit is per kind, so that many games never displace a postcard. The oldest are deleted. */
-const maxPerKind = 500;
-
 const newestFirst = (a: Souvenir, b: Souvenir): number => b.atMs - a.atMs || (a.id < b.id ? -1 : 1);
 
 export const createAlbum = () =>
@@ -68,20 +68,13 @@ export const createAlbum = () =>
     const addSouvenirs = (found: readonly Souvenir[]) =>
       userData.update((transaction) => {
         const knownIds = new Set(userData.ids(souvenirs));
-        const added = new Map(
-          found.filter(({ id }) => !knownIds.has(id)).map((souvenir) => [souvenir.id, souvenir]),
-        );
-        if (added.size === 0) return;
-        const counts = { postcard: 0, stamp: 0, game: 0, checkpoint: 0 };
-        for (const souvenir of [...list(), ...added.values()].sort(newestFirst)) {
-          if (++counts[souvenir.kind] > maxPerKind) transaction.delete(souvenirs, souvenir.id);
-          else if (added.has(souvenir.id)) transaction.set(souvenirs, souvenir.id, souvenir);
-        }
+        for (const souvenir of found)
+          if (!knownIds.has(souvenir.id)) transaction.set(souvenirs, souvenir.id, souvenir);
       });
 
     return {
       /** The souvenirs are too large for the view. `revision` changes whenever they do. */
-      views: { album: () => ({ revision, maxPerKind }) },
+      views: { album: () => ({ revision }) },
       commands: {
         /** Returns all souvenirs, newest first. */
         listSouvenirs: command({

@@ -8,7 +8,7 @@ import { command } from "../../runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";
 
 /** The id is the number of the day in the user's calendar. */
-const plantDays = collection("plant-days", v.literal(true), { isAutomatic: true });
+export const plantDays = collection("plant-days", v.literal(true), { isAutomatic: true });
 
 export const createPlant = () =>
   service("plant", [], (nara) => {

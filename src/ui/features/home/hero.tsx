@@ -8,7 +8,11 @@ import { Scene } from "../scene/scene.tsx";
 import { Birth } from "./birth/birth.tsx";
 import type { BirthSteps } from "./birth/birth-steps.ts";
 
-export const Hero = (props: { readonly birth: BirthSteps }) => {
+export const Hero = (props: {
+  readonly birth: BirthSteps;
+  /** Replaces the nara's mood while it naps or shows its dream. */
+  readonly sleep: "asleep" | "stirring" | undefined;
+}) => {
   const { client, names } = usePage();
   const texts = useTexts("firstScreen");
   const common = useTexts("common");
@@ -22,7 +26,7 @@ export const Hero = (props: { readonly birth: BirthSteps }) => {
     <section class="hero" aria-label={texts.yourNara} ref={hero}>
       <button type="button" class="pat" aria-label={texts.pat(shownName())}>
         <span class="figure">
-          <Creature looks={me} mood={newbornMoods[props.birth.step()] ?? mood()} />
+          <Creature looks={me} mood={newbornMoods[props.birth.step()] ?? props.sleep ?? mood()} />
         </span>
       </button>
       <div class="plate">

@@ -1,6 +1,5 @@
 /** The home page: my nara in its landscape, its aura and clout, and the diary. */
-
-import { createEffect, onCleanup, Show } from "solid-js";
+import { createEffect, createSignal, onCleanup, Show } from "solid-js";
 import { Link, useViews } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
 import { InTurn } from "../../components/in-turn.tsx";
@@ -11,6 +10,7 @@ import { AuraCard } from "./aura.tsx";
 import { createBirthSteps } from "./birth/birth-steps.ts";
 import { CloutCard } from "./clout-card.tsx";
 import { Diary } from "./diary/diary.tsx";
+import { NapOfferSlot, TodaysDreamSlot } from "./dream-slots.tsx";
 import { Hero } from "./hero.tsx";
 import { InstallOffer } from "./install/install-offer.tsx";
 import { NameQuestion } from "./name-question.tsx";
@@ -35,10 +35,13 @@ export const Home = () => {
     delete document.documentElement.dataset.step;
     startQueue.setPaused(false);
   });
+  const [isNapping, setNapping] = createSignal(false);
+  const hasDream = (): boolean => client.view.dreams.today.state === "dream";
 
   return (
     <>
-      <Hero birth={birth} />
+      <Hero birth={birth} sleep={isNapping() ? "asleep" : hasDream() ? "stirring" : undefined} />
+      <TodaysDreamSlot />
       <div class="below">
         <InTurn>
           <div class="home-facts">
@@ -57,6 +60,7 @@ export const Home = () => {
               </p>
             </Show>
             <Requests requests={client.view.friends.requests.slice(-1)} />
+            <NapOfferSlot onSleepChange={setNapping} />
             <UndoNotice />
             <NotificationOffer />
             <RecoveryNotices />

@@ -1,6 +1,7 @@
 import { expect, test, vi } from "vitest";
+import { dayOf } from "../../base/calendar-day.ts";
 import { openBrowser } from "../../testing/memory-page-values.ts";
-import { dayOf, gardenOf, visitGarden } from "./garden.ts";
+import { gardenOf, visitGarden } from "./garden.ts";
 
 test("the plant flowers every third step, and the last three flowers stay", () => {
   const stages = [0, 1, 2, 3, 4].map((steps) => gardenOf("id", steps).stage);

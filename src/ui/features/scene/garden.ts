@@ -27,10 +27,6 @@ const flowerColours = ["pink", "yellow", "red", "blue", "violet"] as const;
 type FlowerColour = (typeof flowerColours)[number];
 const maxFlowers = 3;
 
-/** The number of the day in the person's calendar. */
-export const dayOf = (atMs: number): number =>
-  Math.floor((atMs - new Date(atMs).getTimezoneOffset() * 60_000) / 86_400_000);
-
 /**
  * Records today's visit. Version 0.2 stored the last day and the number of steps in local storage;
  * they are migrated as that many consecutive days.

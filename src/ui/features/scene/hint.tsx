@@ -2,10 +2,12 @@
  * The garden, and the hints that stand below the name for a while, one after the other. The first invites a new
  * person to touch their nara. The next says what the plant does tomorrow. Once, one explains what a trend is.
  */
+
 import { createEffect, createMemo, createSignal, Match, onCleanup, Switch } from "solid-js";
+import { dayOf } from "../../base/calendar-day.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
-import { dayOf, drawGarden, gardenOf, visitGarden } from "./garden.ts";
+import { drawGarden, gardenOf, visitGarden } from "./garden.ts";
 
 /** How long each hint stays. The invitation ends earlier with a touch. */
 const hintLastsMs = { invitation: 40_000, plant: 20_000, trend: 10_000 };

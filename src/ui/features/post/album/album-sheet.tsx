@@ -1,92 +1,131 @@
-/** A sheet with the souvenirs. Each one can be shared as a picture. */
+/** The album: dreams, presents, postcards and other keepsakes, with empty slots that give hints. */
 
-import { createEffect, createMemo, createSignal, on, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, type JSX, on, Show } from "solid-js";
 import { type Souvenir, useAlbum } from "../../../base/album.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Dialog } from "../../../components/dialog.tsx";
-import { hiddenWords } from "../../../components/hidden-words.tsx";
 import { PlainNamesIn } from "../../../components/nara-name.tsx";
-import { Rows } from "../../../components/part.tsx";
+import { Part, Rows } from "../../../components/part.tsx";
+import { shareImage } from "../../../components/share-image.ts";
+import { WithDreamViews } from "../../dreams/load-dreams.tsx";
+import { PresentsSection } from "../../residents/residents.tsx";
 import { postcardOf } from "../souvenir.ts";
 import { type DrawingStyle, drawSouvenir } from "./draw-souvenir.ts";
+import { DreamsSection } from "./dreams-section.tsx";
 import { keepSouvenirs } from "./keep-souvenirs.ts";
-import { shareSouvenir } from "./share-souvenir.ts";
-import { wordsOf } from "./souvenir-words.ts";
+import { AlbumSection, EmptySlot, Slot } from "./slot.tsx";
+import { type CardWords, wordsOf } from "./souvenir-words.ts";
 import "./album.css";
 
-const perPage = 12;
+const perPage = 11;
 
 export const AlbumSheet = () => {
-  const { client } = usePage();
   const texts = useTexts("album");
   const album = useAlbum();
-  const error = keepSouvenirs(client);
-  const [shown, setShown] = createSignal(perPage);
-  const count = (): number => album.souvenirs().length;
+  const error = keepSouvenirs(usePage().client);
+  const postcards = () => album.souvenirs().filter(({ kind }) => kind === "postcard");
+  const keepsakes = () => album.souvenirs().filter(({ kind }) => kind !== "postcard");
 
   return (
     <Dialog id="album" class="album" title={texts.title}>
-      <p class="story-line">{texts.introduction}</p>
       <Show when={error()}>
         <p class="help trouble">{error()}</p>
       </Show>
-      <Show when={!album.isLoading() && !error() && count() === 0}>
-        <div class="empty">
-          <p>
-            {texts.empty((words) => (
-              <Link view="post">{words}</Link>
-            ))}
-          </p>
-        </div>
-      </Show>
-      <ul class="souvenirs" aria-label={texts.list}>
-        <Rows each={album.souvenirs().slice(0, shown())}>{(one) => <Card souvenir={one} />}</Rows>
-      </ul>
-      <Show when={count() > shown()}>
-        <button type="button" class="more" onClick={() => setShown(shown() + perPage)}>
-          {texts.showMore}
-        </button>
-      </Show>
-      <Show when={count() >= client.view.album.maxPerKind}>
-        <p class="help">{texts.room(client.view.album.maxPerKind)}</p>
-      </Show>
+      <WithDreamViews>{(views) => <DreamsSection views={views} />}</WithDreamViews>
+      <Part>
+        <PresentsSection />
+      </Part>
+      <Souvenirs title={texts.postcards} souvenirs={postcards()}>
+        <Link view="post">{texts.postcardHint}</Link>
+      </Souvenirs>
+      <Souvenirs title={texts.keepsakes} souvenirs={keepsakes()}>
+        <Link view="neighbours">{texts.keepsakeHint}</Link>
+      </Souvenirs>
     </Dialog>
   );
 };
 
-const Card = (props: { readonly souvenir: Souvenir }) => {
-  const { catalogue, names } = usePage();
+/** @param props.children the hint in the empty slot at the end */
+const Souvenirs = (props: {
+  readonly title: string;
+  readonly souvenirs: readonly Souvenir[];
+  readonly children: JSX.Element;
+}) => {
   const texts = useTexts("album");
+  const [shown, setShown] = createSignal(perPage);
+  return (
+    <AlbumSection title={props.title} count={String(props.souvenirs.length)}>
+      <ul class="slots">
+        <Rows each={props.souvenirs.slice(0, shown())}>
+          {(souvenir) => <SouvenirSlot souvenir={souvenir} />}
+        </Rows>
+        <EmptySlot>{props.children}</EmptySlot>
+      </ul>
+      <Show when={props.souvenirs.length > shown()}>
+        <button type="button" class="more" onClick={() => setShown(shown() + perPage)}>
+          {texts.showMore}
+        </button>
+      </Show>
+    </AlbumSection>
+  );
+};
+
+const SouvenirSlot = (props: { readonly souvenir: Souvenir }) => {
+  const { catalogue, names } = usePage();
   const words = createMemo(() => wordsOf(catalogue, props.souvenir, names.shownName));
+  const { kind } = props.souvenir;
+  return (
+    <Slot
+      title={<PlainNamesIn text={words().title} />}
+      thumbnail={
+        <span class="souvenir-thumbnail" data-kind={kind}>
+          <Show when={kind !== "postcard"}>
+            <span aria-hidden="true">
+              {props.souvenir.marks.slice(0, 2).map(({ stamp }) => stamp)}
+            </span>
+          </Show>
+          <span dir="auto">
+            <PlainNamesIn text={kind === "postcard" ? words().text : words().title} />
+          </span>
+        </span>
+      }
+    >
+      <Card souvenir={props.souvenir} words={words()} />
+    </Slot>
+  );
+};
+
+const Card = (props: { readonly souvenir: Souvenir; readonly words: CardWords }) => {
+  const { names } = usePage();
+  const texts = useTexts("album");
   const marks = () => props.souvenir.marks.map(({ nara }) => names.shownName(nara));
+  const draw = (target: HTMLCanvasElement) =>
+    drawSouvenir(target, props.souvenir, props.words, presentStyle(), 2);
   let canvas!: HTMLCanvasElement;
   // The drawing reads the names only after it has waited for the creature.
-  createEffect(
-    on([words, marks], () => drawSouvenir(canvas, props.souvenir, words(), presentStyle(), 1.5)),
-  );
-  const postcard = () => postcardOf(props.souvenir);
+  createEffect(on([() => props.words, marks], () => draw(canvas)));
+  const share = async (): Promise<void> => {
+    const { nara, kind } = props.souvenir;
+    await draw(canvas);
+    await shareImage(canvas, `${nara.name}-${kind}.png`);
+  };
   return (
-    <li>
-      <canvas ref={canvas} role="img" aria-label={texts.description(words().text, marks())} />
-      <div class="caption">
-        <p>
-          <Show when={postcard()} fallback={<PlainNamesIn text={words().title} />}>
-            {(card) => (
-              <Link view="postcard" subject={card().id}>
-                {words().title}
-              </Link>
-            )}
-          </Show>
-        </p>
-        <button
-          type="button"
-          onClick={() => void shareSouvenir(props.souvenir, words(), presentStyle())}
-        >
-          {texts.share(words().title, hiddenWords)}
+    <div class="souvenir">
+      <canvas ref={canvas} role="img" aria-label={texts.description(props.words.text, marks())} />
+      <div class="buttons">
+        <Show when={postcardOf(props.souvenir)}>
+          {(card) => (
+            <Link view="postcard" subject={card().id} class="button">
+              {texts.showJourney}
+            </Link>
+          )}
+        </Show>
+        <button type="button" onClick={() => void share()}>
+          {texts.share}
         </button>
       </div>
-    </li>
+    </div>
   );
 };
 

@@ -7,6 +7,7 @@ import { charactersOf, rightToLeft } from "../../../../nara/codec/written-text.t
 import { creatureSvg } from "../../../../shared/creature/drawing.ts";
 import { type TokenName, type Tokens, tokensFromAura } from "../../../../shared/tokens.ts";
 import type { Souvenir } from "../../../base/album.ts";
+import { wrapLines } from "../../../components/share-image.ts";
 import { postmarkName } from "../journey.ts";
 import type { CardWords } from "./souvenir-words.ts";
 
@@ -143,7 +144,7 @@ const drawText = (context: Context, text: string, tokens: Tokens, font: string):
   const start = isFromRight ? margin + textRoom.width : margin;
   for (let size = 36; ; size--) {
     context.font = `${size}px ${font}`;
-    const lines = linesOf(context, text, textRoom.width);
+    const lines = wrapLines(context, text, textRoom.width);
     const lineHeight = size * 1.3;
     if (lines.length * lineHeight > textRoom.height && size > 9) continue;
     lines.forEach((line, at) => {
@@ -152,21 +153,6 @@ const drawText = (context: Context, text: string, tokens: Tokens, font: string):
     context.direction = "inherit";
     return;
   }
-};
-
-const linesOf = (context: Context, text: string, room: number): readonly string[] => {
-  const fits = (line: string): boolean => context.measureText(line.trimEnd()).width <= room;
-  return text.split("\n").flatMap((paragraph) => {
-    const lines = [""];
-    // A word that is longer than a line is split.
-    const words = paragraph.match(/\S*\s*/g) ?? [];
-    for (const part of words.flatMap((word) => (fits(word) ? [word] : charactersOf(word)))) {
-      const longer = lines.at(-1) + part;
-      if (fits(longer)) lines.splice(-1, 1, longer);
-      else lines.push(part);
-    }
-    return lines;
-  });
 };
 
 /** Whose souvenir it is, and its day, below the stamp. */

@@ -4,6 +4,7 @@ import type { FriendView, MomentView } from "../../../../nara/view/view.ts";
 import { useFriendName } from "../../../base/friend-names.ts";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Creature } from "../../../components/creature/creature.tsx";
+import { WithDreamViews } from "../../dreams/load-dreams.tsx";
 import { findLinks } from "./find-links.ts";
 
 export const Paper = (props: { readonly letter: MomentView; readonly author: string }) => {
@@ -19,6 +20,13 @@ export const Paper = (props: { readonly letter: MomentView; readonly author: str
       }}
     >
       <span class="hidden">{props.author}: </span>
+      <Show when={props.letter.dream}>
+        {(dream) => (
+          <div class="letter-dream">
+            <WithDreamViews>{({ DreamImage }) => <DreamImage picture={dream()} />}</WithDreamViews>
+          </div>
+        )}
+      </Show>
       <LetterText text={props.letter.text} />
     </div>
   );

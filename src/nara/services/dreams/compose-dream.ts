@@ -1,0 +1,112 @@
+/**
+ * Composes the dream of a day, as a pure function of the soul, the date and what has happened
+ * (docs/explanation/dreams.md). Days are counted from 1970, in the user's calendar.
+ *
+ * Places are not tied to dates, and an occasion stays open until its place has been dreamed of, so a
+ * user who stays away misses nothing.
+ */
+import * as v from "valibot";
+import { sha256Hex } from "../../codec/sha256.ts";
+import {
+  dreamPictureSchema,
+  maxCompanions,
+  portraitSchema,
+} from "../../user-data/dream-picture.ts";
+import { captionsPerKind, type Occasion, type Place, placeNames, places } from "./places.ts";
+
+export const companionSchema = v.object({
+  ...portraitSchema.entries,
+  nickname: v.optional(v.string()),
+});
+export type Companion = v.InferOutput<typeof companionSchema>;
+
+export const dreamSchema = v.object({
+  ...dreamPictureSchema.entries,
+  companions: v.array(companionSchema),
+  day: v.number(),
+  /** An index into the captions of the place. From `captionsPerKind` on, they name the first companion. */
+  caption: v.number(),
+  /** The user asked for this dream on the first day. */
+  isNap: v.boolean(),
+});
+export type Dream = v.InferOutput<typeof dreamSchema>;
+
+export interface DreamSources {
+  /** Identifies the soul, so that each nara finds the places in its own order. */
+  readonly publicKey: string;
+  readonly dreamer: Dream["dreamer"];
+  readonly day: number;
+  /** The day of the user's first visit. */
+  readonly firstDay: number;
+  readonly earlierDreams: readonly Pick<Dream, "place" | "caption">[];
+  /** The occasions that follow from what the user has done. Those of the calendar are added here. */
+  readonly occasions: readonly Occasion[];
+  /** The most recently active first. */
+  readonly friends: readonly Companion[];
+  /** The neighbours that the nara met during its last visit. */
+  readonly company: readonly Companion[];
+}
+
+const friendOccasions: readonly (Occasion | undefined)[] = ["friend", "two-friends", "letter"];
+
+export function composeDream(sources: DreamSources): Dream {
+  const { publicKey, dreamer, day, firstDay, earlierDreams, friends, company } = sources;
+  /** A deterministic shuffle, followed by a stable sort with the lowest rank first. */
+  const ranked = <Item>(items: readonly Item[], rank: (item: Item) => number = () => 0): Item[] =>
+    items
+      .map((item) => ({ item, hash: sha256Hex(JSON.stringify([publicKey, day, item])) }))
+      .sort((a, b) => rank(a.item) - rank(b.item) || (a.hash < b.hash ? -1 : 1))
+      .map(({ item }) => item);
+
+  const today = calendarOccasions(day, firstDay);
+  const open = new Set([...sources.occasions, ...today, ...pastOccasions(day, firstDay)]);
+  const dreamsAt = (place: Place) => earlierDreams.filter((dream) => dream.place === place);
+  const urgency = (occasion: Occasion | undefined): number =>
+    occasion === undefined ? 2 : today.includes(occasion) ? 0 : 1;
+  const [place = "moon-fishing"] = ranked(
+    placeNames.filter((name) => places[name] === undefined || open.has(places[name])),
+    (name) => 3 * dreamsAt(name).length + urgency(places[name]),
+  );
+
+  const closestFriends = friends.slice(0, maxCompanions);
+  const candidates = friendOccasions.includes(places[place])
+    ? [...closestFriends, ...ranked(company)]
+    : ranked([...closestFriends, ...company]);
+  const companions = candidates
+    .filter(({ id }, index) => candidates.findIndex((other) => other.id === id) === index)
+    .slice(0, maxCompanions);
+
+  const captionCount = captionsPerKind * (companions.length > 0 ? 2 : 1);
+  const timesUsed = (caption: number): number =>
+    dreamsAt(place).filter((dream) => dream.caption === caption).length;
+  const [caption = 0] = ranked(
+    Array.from({ length: captionCount }, (_, index) => index),
+    (index) => 2 * timesUsed(index) + Number(index < captionsPerKind),
+  );
+
+  return { day, place, caption, dreamer, companions, isNap: day <= firstDay };
+}
+
+/** Naras celebrate their birthday every month. */
+const birthdayIntervalDays = 30;
+const synodicMonthDays = 29.530588853;
+/** The mean full moon of 2000-01-21, in days since 1970 (Meeus, Astronomical Algorithms, ch. 49). */
+const referenceFullMoonDay = 10_977.363;
+
+const fullMoonsBefore = (day: number): number =>
+  Math.floor((day - referenceFullMoonDay) / synodicMonthDays);
+
+function calendarOccasions(day: number, firstDay: number): Occasion[] {
+  const occasions: Occasion[] = [];
+  // 1970-01-04 was a Sunday.
+  if (day % 7 === 3) occasions.push("sunday");
+  if (fullMoonsBefore(day + 1) > fullMoonsBefore(day)) occasions.push("full-moon");
+  if (day > firstDay && (day - firstDay) % birthdayIntervalDays === 0) occasions.push("birthday");
+  return occasions;
+}
+
+/** The calendar occasions since the first visit. Each recurs within a month, so older days add none. */
+const pastOccasions = (day: number, firstDay: number): Occasion[] =>
+  Array.from({ length: Math.min(day - firstDay, birthdayIntervalDays) }, (_, daysAgo) =>
+    calendarOccasions(day - daysAgo - 1, firstDay),
+  ).flat();

@@ -1,0 +1,238 @@
+/**
+ * Gives the user one dream on each day with a visit, and stores it for the album
+ * (docs/explanation/dreams.md). Pages report their visits, because only they know the user's calendar
+ * and whether somebody is watching. Days are counted from 1970.
+ */
+
+import * as v from "valibot";
+import { accept } from "../../base/outcome.ts";
+import type { Cancel } from "../../base/ports.ts";
+import { parseJsonAs } from "../../base/schemas.ts";
+import { waitAtMost } from "../../base/wait-at-most.ts";
+import { sha256Hex } from "../../codec/sha256.ts";
+import { characterName, findCharacter } from "../../identity/characters.ts";
+import type { Aura } from "../../identity/looks.ts";
+import { isOnline } from "../../neighbours/neighbour.ts";
+import { type ServiceContext, service } from "../../runtime/service.ts";
+import { command } from "../../runtime/service-api.ts";
+import { collection } from "../../user-data/records.ts";
+import type { UserData } from "../../user-data/user-data.ts";
+import { countPresents } from "../acquaintances/acquaintances.ts";
+import { isMuted, listFriends } from "../friends/contacts.ts";
+import { messages } from "../friends/conversations.ts";
+import { souvenirs } from "../user-data/album.ts";
+import { plantDays } from "../user-data/plant.ts";
+import type { SyncService } from "../user-data/sync.ts";
+import {
+  type Companion,
+  companionSchema,
+  composeDream,
+  type Dream,
+  dreamSchema,
+} from "./compose-dream.ts";
+import type { Occasion } from "./places.ts";
+
+export type { Dream };
+
+export interface DreamsView {
+  readonly count: number;
+  /** The number of different places. */
+  readonly placeCount: number;
+  /** What Home offers today. */
+  readonly today:
+    | { readonly state: "nothing" | "nap" }
+    | { readonly state: "dream"; readonly dream: Dream; readonly isNewPlace: boolean };
+}
+
+export interface DreamsDeps {
+  readonly sync: SyncService;
+  aura(): Aura;
+}
+
+/** Immutable. The id is a hash of the dream, so both survive if two offline devices dream on the same day. */
+const dreams = collection("dreams", dreamSchema);
+/** The single record `day`: when the user last dismissed a dream. */
+const dismissals = collection("dream-dismissals", v.number(), { isAutomatic: true });
+/** The neighbours of the last visit. They change too often to be synced, so each device caches its own. */
+const companyKey = "dream company";
+const companySize = 4;
+/** How long a dream waits for the server, which may have today's dream from another device. */
+const pullTimeoutMs = 3000;
+
+const daySchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+export const createDreams = ({ sync, aura }: DreamsDeps) =>
+  service("dreams", [], (nara) => {
+    const { me, personality, userData, server } = nara;
+    /** The day of the current visit. */
+    let visitDay: number | undefined;
+
+    const list = (): Dream[] =>
+      userData
+        .entries(dreams)
+        .sort(([idA, a], [idB, b]) => a.day - b.day || (idA < idB ? -1 : 1))
+        .map(([, dream]) => dream);
+    const firstDayUntil = (day: number): number =>
+      Math.min(day, ...userData.ids(plantDays).map(Number), list()[0]?.day ?? day);
+    const storedCompany = (): Companion[] =>
+      parseJsonAs(v.array(companionSchema), userData.local.get(companyKey)) ?? [];
+
+    const pull = async (): Promise<void> => {
+      let unsubscribe: Cancel | undefined;
+      const connected = new Promise<void>((resolve) => {
+        if (server.state() !== "disconnected") return resolve();
+        unsubscribe = server.onStateChange(() => resolve());
+      });
+      await waitAtMost(nara, pullTimeoutMs, connected.then(sync.running.ensurePulled));
+      unsubscribe?.();
+    };
+
+    /** Idempotent: does nothing if the day already has a dream. */
+    const dreamOn = (day: number, company: () => readonly Companion[]) =>
+      userData.update((transaction) => {
+        const earlierDreams = list();
+        if (earlierDreams.some((dream) => dream.day === day)) return;
+        const dream = composeDream({
+          publicKey: me.publicKey,
+          dreamer: { name: me.name, id: me.id, aura: aura(), personality },
+          day,
+          firstDay: firstDayUntil(day),
+          earlierDreams,
+          occasions: occasionsIn(userData),
+          friends: friendsByActivity(userData),
+          company: company(),
+        });
+        transaction.set(dreams, sha256Hex(JSON.stringify(dream)).slice(0, 16), dream);
+      });
+
+    const beginVisit = async (day: number) => {
+      // A new device has no cache, so it dreams of the neighbours that it sees now.
+      const lastCompany = storedCompany();
+      if (!list().some((dream) => dream.day === day)) await pull();
+      const company = () => (lastCompany.length > 0 ? lastCompany : currentCompany(nara));
+      const result = day > firstDayUntil(day) ? await dreamOn(day, company) : accept(undefined);
+      visitDay = day;
+      nara.viewChanged();
+      return result;
+    };
+
+    const rememberCompany = () =>
+      userData.update((transaction) => {
+        const company = currentCompany(nara);
+        const json = JSON.stringify(company);
+        if (company.length > 0 && json !== userData.local.get(companyKey))
+          transaction.setLocal(companyKey, json);
+      });
+
+    const todayOf = (all: readonly Dream[]): DreamsView["today"] => {
+      if (visitDay === undefined || userData.get(dismissals, "day") === visitDay)
+        return { state: "nothing" };
+      const dream = all.find(({ day }) => day === visitDay);
+      if (dream === undefined) return { state: all.length === 0 ? "nap" : "nothing" };
+      const isNewPlace = all.find(({ place }) => place === dream.place) === dream;
+      // The page updates its view in place, so it must not get the stored object.
+      return { state: "dream", dream: v.parse(dreamSchema, dream), isNewPlace };
+    };
+
+    userData.watch(dreams, nara.viewChanged);
+    userData.watch(dismissals, nara.viewChanged);
+
+    return {
+      views: {
+        dreams(): DreamsView {
+          const all = list();
+          const placeCount = new Set(all.map(({ place }) => place)).size;
+          return { count: all.length, placeCount, today: todayOf(all) };
+        },
+      },
+      commands: {
+        /** The user has opened or returned to a page. From the second day on, the nara has had a dream. */
+        beginVisit: command({ takes: [daySchema], sends: false, run: beginVisit }),
+        /** Records whom the nara has met, for its next dream. Pages call it while they are visible. */
+        rememberCompany: command({ takes: [], sends: false, run: rememberCompany }),
+        /** Dreams of the current visit, unless the day already has a dream. */
+        takeNap: command({
+          takes: [daySchema],
+          sends: false,
+          run: (day: number) => dreamOn(day, () => currentCompany(nara)),
+        }),
+        /** Removes the dream of this day from Home, on all devices. It stays in the album. */
+        dismissDream: command({
+          takes: [daySchema],
+          sends: false,
+          run: (day: number) =>
+            userData.update((transaction) => transaction.set(dismissals, "day", day)),
+        }),
+        /** All dreams, oldest first. */
+        listDreams: command({
+          takes: [],
+          sends: false,
+          run: () => userData.transact(() => accept(list())),
+        }),
+      },
+    };
+  });
+
+export type DreamsService = ReturnType<typeof createDreams>;
+
+/** Undefined if the looks are unknown or invalid. */
+function parseCompanion(looks: Companion): Companion | undefined {
+  const { name, id, aura, personality, nickname } = looks;
+  const companion = { name, id, aura, personality, ...(nickname && { nickname }) };
+  const parsed = v.safeParse(companionSchema, companion);
+  return parsed.success ? parsed.output : undefined;
+}
+
+/**
+ * The neighbours that the nara last had to do with, and then others that are online. Dreams are stored
+ * for good, so only the server's residents keep their nicknames; a stranger's is free text.
+ */
+function currentCompany(nara: ServiceContext): Companion[] {
+  const lastContactNs = new Map<string, bigint>();
+  for (const event of nara.ledger.about(nara.me.name)) {
+    if (event.kind !== "social") continue;
+    for (const name of [event.payload.actor, event.payload.target])
+      if (event.tsNs > (lastContactNs.get(name) ?? 0n)) lastContactNs.set(name, event.tsNs);
+  }
+  const contactOf = ({ name }: { readonly name: string }): bigint => lastContactNs.get(name) ?? 0n;
+  return nara
+    .neighbours()
+    .filter((neighbour) => isOnline(neighbour) || lastContactNs.has(neighbour.name))
+    .filter(({ status }) => !isMuted(nara.userData, status.publicKey))
+    .sort((a, b) => Number(contactOf(b) - contactOf(a)))
+    .flatMap(({ name, status }) => {
+      const isGuide = nara.trust.tierOf(name) === "guide";
+      const character = isGuide ? findCharacter(nara.mesh.guides(), name) : undefined;
+      const nickname = character && characterName(character);
+      return parseCompanion({ ...status, name, nickname }) ?? [];
+    })
+    .slice(0, companySize);
+}
+
+function friendsByActivity(userData: UserData): Companion[] {
+  const activeAtMs = new Map<string, number>();
+  for (const [id, { atMs }] of userData.entries(messages)) {
+    const [key = ""] = id.split(" ");
+    activeAtMs.set(key, Math.max(atMs, activeAtMs.get(key) ?? 0));
+  }
+  return listFriends(userData)
+    .map(({ card }) => card)
+    .filter(({ key }) => !isMuted(userData, key))
+    .sort((a, b) => (activeAtMs.get(b.key) ?? 0) - (activeAtMs.get(a.key) ?? 0))
+    .flatMap((card) => parseCompanion(card) ?? []);
+}
+
+function occasionsIn(userData: UserData): Occasion[] {
+  const kinds = new Set(userData.entries(souvenirs).map(([, { kind }]) => kind));
+  const types = new Set(userData.entries(messages).map(([, { content }]) => content.type));
+  const friendCount = friendsByActivity(userData).length;
+  const conditions: readonly (readonly [Occasion, boolean])[] = [
+    ["game", kinds.has("game") || types.has("move")],
+    ["postcard", kinds.has("postcard")],
+    ["present", countPresents(userData) > 0],
+    ["friend", friendCount >= 1],
+    ["two-friends", friendCount >= 2],
+    ["letter", types.has("letter")],
+  ];
+  return conditions.filter(([, isMet]) => isMet).map(([occasion]) => occasion);
+}

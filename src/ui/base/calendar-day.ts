@@ -1,0 +1,12 @@
+/** Days of the user's calendar, numbered from 1970. Dreams, meetings and the plant count them. */
+
+const dayMs = 86_400_000;
+
+export const dayOf = (atMs: number): number =>
+  Math.floor((atMs - new Date(atMs).getTimezoneOffset() * 60_000) / dayMs);
+
+/** A time on that day, in Unix milliseconds, for formatting its date. */
+export function noonOf(day: number): number {
+  const date = new Date(day * dayMs);
+  return new Date(date.getUTCFullYear(), date.getUTCMonth(), date.getUTCDate(), 12).getTime();
+}

@@ -1,0 +1,206 @@
+/** Shows dreams, and lets the user send or share them. Loaded on demand (load-dreams.tsx). */
+
+import { createMemo, createSignal, For, type JSX, onCleanup, Show } from "solid-js";
+import { unwrap } from "solid-js/store";
+import type { Dream } from "../../../nara/services/dreams/dreams.ts";
+import {
+  captionsPerKind,
+  isPlace,
+  type Place,
+  placeNames,
+} from "../../../nara/services/dreams/places.ts";
+import type { DreamPicture } from "../../../nara/user-data/dream-picture.ts";
+import type { FriendView } from "../../../nara/view/view.ts";
+import { noonOf } from "../../base/calendar-day.ts";
+import { useFriendName } from "../../base/friend-names.ts";
+import { usePage } from "../../base/page-context.ts";
+import { Answer, createAnswer } from "../../components/answer.tsx";
+import { shareImage } from "../../components/share-image.ts";
+import { drawPrint } from "./draw-print.ts";
+import { drawDream } from "./pictures/draw-dream.ts";
+import "./dreams.css";
+
+export type DreamTexts = typeof import("../../../locales/en/dreams.ts");
+export type DreamViews = ReturnType<typeof createDreamViews>;
+
+const napMs = 4000;
+
+export function createDreamViews(texts: DreamTexts) {
+  const { labels } = texts;
+
+  /** Draws nothing for a place that only a later version knows. */
+  const DreamImage = (props: { readonly picture: DreamPicture }) => {
+    const { flags } = usePage();
+    const place = (): Place | undefined =>
+      isPlace(props.picture.place) ? props.picture.place : undefined;
+    return (
+      <Show when={place()}>
+        {(known) => (
+          <img
+            class="dream-image"
+            src={imageUrl(known(), props.picture, flags.has("without-eyes"))}
+            alt={texts.places[known()].title}
+            width="320"
+            height="240"
+          />
+        )}
+      </Show>
+    );
+  };
+
+  function useCaption(dream: () => Dream): () => string {
+    const { names } = usePage();
+    return createMemo(() => {
+      const { place, caption, companions } = dream();
+      if (!isPlace(place)) return "";
+      const { alone, together } = texts.places[place];
+      const [companion] = companions;
+      const withName = together[caption - captionsPerKind];
+      if (companion === undefined || withName === undefined) return alone[caption] ?? alone[0];
+      return withName(companion.nickname ?? names.shownName(companion.name));
+    });
+  }
+
+  /** The picture with its caption, like a photo, and the buttons below it. */
+  const DreamPrint = (props: {
+    readonly dream: Dream;
+    /** The date by default. */
+    readonly note?: string;
+    readonly firstButton?: JSX.Element;
+  }) => {
+    const { client, catalogue } = usePage();
+    const friendName = useFriendName();
+    const caption = useCaption(() => props.dream);
+    const answer = createAnswer();
+    const [isChoosing, setChoosing] = createSignal(false);
+    const [sentTo, setSentTo] = createSignal<readonly string[]>([]);
+    let figure!: HTMLElement;
+    const date = (): string => catalogue.dates.date(noonOf(props.dream.day));
+
+    /** Friends who are in the dream come first. */
+    const recipients = createMemo(() => {
+      const isInDream = ({ id }: FriendView) => props.dream.companions.some((c) => c.id === id);
+      return client.view.friends.all
+        .filter(({ key, isMuted }) => !isMuted && !sentTo().includes(key))
+        .toSorted((a, b) => Number(isInDream(b)) - Number(isInDream(a)));
+    });
+    const send = async (friend: FriendView): Promise<void> => {
+      const sent = await answer.send(
+        () => client.ask("sendDream", [friend.key, caption(), unwrap(props.dream)]),
+        () => labels.sent(friendName(friend)),
+      );
+      if (sent !== undefined) setSentTo([...sentTo(), friend.key]);
+    };
+    const share = async (): Promise<void> => {
+      const image = figure.querySelector("img");
+      if (image === null) return;
+      const font = getComputedStyle(figure).getPropertyValue("--story");
+      const print = await drawPrint(image, { caption: caption(), note: `nara · ${date()}`, font });
+      await shareImage(print, `nara-dream-${props.dream.place}.png`);
+    };
+
+    return (
+      <div class="dream-print">
+        <figure ref={figure}>
+          <DreamImage picture={props.dream} />
+          <figcaption>
+            <p class="dream-caption">{caption()}</p>
+            <p class="dream-note">{props.note ?? date()}</p>
+          </figcaption>
+        </figure>
+        <div class="dream-buttons">
+          {props.firstButton}
+          <For each={isChoosing() ? recipients() : recipients().slice(0, 1)}>
+            {(friend) => (
+              <button type="button" onClick={() => void send(friend)}>
+                {labels.sendTo(friendName(friend))}
+              </button>
+            )}
+          </For>
+          <Show when={!isChoosing() && recipients().length > 1}>
+            <button type="button" onClick={() => setChoosing(true)}>
+              {labels.otherFriends}
+            </button>
+          </Show>
+          <button type="button" onClick={() => void share()}>
+            {labels.share}
+          </button>
+        </div>
+        <Answer answer={answer} />
+      </div>
+    );
+  };
+
+  /** Today's dream on Home, until the user dismisses it. */
+  const TodaysDream = (props: { readonly dream: Dream; readonly isNewPlace: boolean }) => {
+    const { client, now } = usePage();
+    const answer = createAnswer();
+    const note = (): string =>
+      [
+        props.dream.isNap ? labels.napDream : labels.lastNight,
+        ...(props.isNewPlace
+          ? [labels.newPlace(client.view.dreams.placeCount, placeNames.length)]
+          : []),
+      ].join(" · ");
+    const dismiss = async (): Promise<void> => {
+      const dismissed = await answer.waitFor(client.ask("dismissDream", [props.dream.day]));
+      // The button is about to disappear, so the focus needs a new place.
+      if (dismissed.ok) document.querySelector("main")?.focus({ preventScroll: true });
+    };
+    return (
+      <section class="todays-dream" aria-label={labels.title}>
+        <DreamPrint
+          dream={props.dream}
+          note={note()}
+          firstButton={
+            <button type="button" class="primary" onClick={() => void dismiss()}>
+              {props.dream.isNap ? labels.wakeUp : labels.greeting(new Date(now()).getHours())}
+            </button>
+          }
+        />
+        <Show when={props.dream.isNap}>
+          <p class="dream-note">{labels.afterNap}</p>
+        </Show>
+        <Answer answer={answer} />
+      </section>
+    );
+  };
+
+  /** Lets a newcomer see a dream on the first day. */
+  const NapOffer = (props: {
+    readonly day: number;
+    readonly onSleepChange: (isAsleep: boolean) => void;
+  }) => {
+    const { client } = usePage();
+    const answer = createAnswer();
+    let timer: number | undefined;
+    onCleanup(() => {
+      window.clearTimeout(timer);
+      props.onSleepChange(false);
+    });
+    const nap = async (): Promise<void> => {
+      if (answer.busy()) return;
+      props.onSleepChange(true);
+      const slept = new Promise((resolve) => {
+        timer = window.setTimeout(resolve, napMs);
+      });
+      await answer.waitFor(slept.then(() => client.ask("takeNap", [props.day])));
+      props.onSleepChange(false);
+    };
+    return (
+      <div class="notice nap-offer">
+        <p role="status">{answer.busy() ? labels.napping : labels.sleepy}</p>
+        <button type="button" aria-disabled={answer.busy()} onClick={() => void nap()}>
+          {labels.takeNap}
+        </button>
+        <Answer answer={answer} />
+      </div>
+    );
+  };
+
+  return { texts, DreamImage, DreamPrint, TodaysDream, NapOffer };
+}
+
+/** As an image, a picture adds one node to the document instead of hundreds, and needs no unique ids. */
+const imageUrl = (place: Place, picture: DreamPicture, withoutEyes: boolean): string =>
+  `data:image/svg+xml,${encodeURIComponent(drawDream(place, picture, { idPrefix: "dream", withoutEyes }))}`;

@@ -1,0 +1,145 @@
+/** A user who visits now and then, on several devices (docs/explanation/dreams.md). */
+import { expect, test } from "vitest";
+import type { Nara } from "../../src/nara/nara.ts";
+import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
+import { startPostNetwork } from "../support/post-network.ts";
+
+const firstDay = 20_000;
+
+async function startDreamNetwork() {
+  const network = await startPostNetwork();
+  const { open, done } = network;
+  /** Does what a page does during a visit. */
+  const visit = async (name: string, day: number, options?: Parameters<typeof open>[1]) => {
+    const nara = await open(name, options);
+    await done(nara.growPlant([day]));
+    await done(nara.beginVisit(day), 4);
+    await done(nara.rememberCompany());
+    return nara;
+  };
+  return { ...network, visit };
+}
+
+function dreamOf(nara: Nara) {
+  const { today } = nara.view().dreams;
+  return today.state === "dream" ? today.dream : undefined;
+}
+
+test("the first day offers one nap, with the neighbours in its dream", async () => {
+  const { visit, done, residents } = await startDreamNetwork();
+  const ana = await visit("ana", firstDay);
+  expect(ana.view().dreams.today.state).toBe("nap");
+  expect(ana.view().sync.hasUserData).toBe(false);
+  await done(ana.takeNap(firstDay));
+  await done(ana.takeNap(firstDay));
+  expect(ana.view().dreams).toMatchObject({ count: 1, today: { isNewPlace: true } });
+  expect(
+    dreamOf(ana)
+      ?.companions.map(({ name }) => name)
+      .sort(),
+  ).toEqual(residents.map(({ name }) => name));
+  await done(ana.dismissDream(firstDay));
+  expect(ana.view().dreams).toMatchObject({ count: 1, today: { state: "nothing" } });
+});
+
+test("a day has one dream on all devices, and dismissing it on one is enough", async () => {
+  const { visit, close, done } = await startDreamNetwork();
+  const laptop = { deviceStore: createMemoryDevice() };
+  await close(await visit("ana", firstDay));
+  const onPhone = await visit("ana", firstDay + 1);
+  const dream = dreamOf(onPhone);
+  expect(dream).toMatchObject({ day: firstDay + 1, isNap: false });
+  await close(onPhone);
+
+  const onLaptop = await visit("ana", firstDay + 1, laptop);
+  expect(dreamOf(onLaptop)).toEqual(dream);
+  await done(onLaptop.dismissDream(firstDay + 1));
+  await close(onLaptop);
+  expect((await visit("ana", firstDay + 1)).view().dreams).toMatchObject({
+    count: 1,
+    today: { state: "nothing" },
+  });
+});
+
+test("without a server or neighbours, a nara dreams of those it met on its last visit", async () => {
+  const { visit, close, during, residents } = await startDreamNetwork();
+  await close(await visit("ana", firstDay));
+  for (const resident of residents) await during(resident.stop());
+  const ana = await visit("ana", firstDay + 14, { server: undefined });
+  const nicknames = dreamOf(ana)?.companions.map(({ nickname }) => nickname);
+  expect(nicknames?.sort()).toEqual(["Oda", "Pim"]);
+});
+
+test("a friend appears in the next dream, and receives its picture in a letter", async () => {
+  const { visit, open, close, done } = await startDreamNetwork();
+  const [before, ben] = [await visit("ana", firstDay), await open("ben")];
+  await done(ben.acceptInvitation((await done(before.invite())).code));
+  await close(before);
+
+  const ana = await visit("ana", firstDay + 1);
+  const dream = dreamOf(ana)!;
+  expect(dream).toMatchObject({ place: "mountain", companions: [{ name: "ben" }, {}] });
+  await done(ana.sendDream(ben.runtime.me.publicKey, "Ben was a mountain", dream));
+  const letter = ben.view().friends.all[0]?.lastLetter;
+  expect(letter?.text).toBe("Ben was a mountain");
+  expect(letter?.dream).toEqual({
+    place: "mountain",
+    dreamer: dream.dreamer,
+    companions: dream.companions.map(({ nickname: _, ...portrait }) => portrait),
+  });
+});
+
+test("a stranger's nickname is never stored in a dream", async () => {
+  const { visit, open, close, done, clock, residents } = await startDreamNetwork();
+  for (const resident of residents) void resident.stop();
+  const stranger = await open("mallory");
+  await done(stranger.setPreferences({ nickname: "something rude" }));
+  const ana = await visit("ana", firstDay);
+  await clock.pass({ minutes: 3 });
+  expect(ana.neighbour("mallory")?.status.nickname).toBe("something rude");
+  await done(ana.takeNap(firstDay));
+  expect(dreamOf(ana)?.companions).toMatchObject([{ name: "mallory" }]);
+  expect(await done(ana.exportUserData())).not.toContain("rude");
+  await close(ana);
+});
+
+test("each of 30 daily visits brings something new, and two weeks away lose nothing", async () => {
+  const { visit, close, done, clock } = await startDreamNetwork();
+  const album = new Set<string>();
+  /** Takes what Home offers. @returns how many items the album has gained */
+  const collect = async (day: number): Promise<number> => {
+    const ana = await visit("ana", day);
+    const { neighbours, dreams } = ana.view();
+    if (dreams.today.state === "nap") await done(ana.takeNap(day));
+    const met = neighbours.flatMap(({ character }) => character ?? []);
+    await done(ana.meetResidents(day, met));
+    for (const character of met) await done(ana.openPresent(character));
+    await done(ana.dismissDream(day));
+
+    const items = [
+      ...(await done(ana.listDreams())).map(({ place, caption }) => `${place} ${caption}`),
+      ...ana
+        .view()
+        .acquaintances.characters.flatMap(({ id, presents }) =>
+          presents.filter(({ state }) => state === "opened").map(({ part }) => `${id} ${part}`),
+        ),
+    ];
+    expect(items).toEqual(expect.arrayContaining([...album]));
+    const before = album.size;
+    for (const item of items) album.add(item);
+    await close(ana);
+    return album.size - before;
+  };
+
+  const gains: number[] = [];
+  for (let day = 0; day < 30; day++) {
+    gains.push(await collect(firstDay + day));
+    await clock.sleep({ hours: 24 });
+  }
+  expect(Math.min(...gains)).toBe(1);
+  // Each of the two residents has brought its three presents.
+  expect(album.size).toBe(30 + 6);
+
+  await clock.sleep({ hours: 14 * 24 });
+  expect(await collect(firstDay + 44)).toBe(1);
+});
