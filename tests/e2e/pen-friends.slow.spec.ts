@@ -45,7 +45,7 @@ async function write(page: Page, text: string): Promise<void> {
   await page.getByLabel("Your letter").fill(text);
   await button(page, "Send letter").click();
   await expect(
-    page.getByRole("listitem").filter({ hasText: text }).getByText("Sent."),
+    page.getByRole("listitem").filter({ hasText: text }).getByText(/^Sent/),
   ).toBeVisible();
 }
 

@@ -3,7 +3,7 @@ import type { MailState } from "../../nara/view/view.ts";
 import { common, dates } from "./common.ts";
 
 /** The state of a letter that the user has written. */
-type DeliveryState = Exclude<MailState, "unread" | "read"> | "offline";
+type DeliveryState = Exclude<MailState, "unread" | "read"> | "offline" | "waiting";
 
 const pastDay = (atMs: number, daysAgo: number): string =>
   daysAgo < 7 ? dates.longWeekday(atMs) : dates.date(atMs);
@@ -42,7 +42,8 @@ export const letters = {
   status: {
     pending: () => "Sending…",
     offline: () => "Waiting for a connection",
-    sent: (name) => `Sent. It'll arrive when ${name}'s back.`,
+    sent: () => "Sent",
+    waiting: (name) => `Sent. It'll arrive when ${name}'s back.`,
     delivered: () => "Delivered",
     "no-mailbox": (name) => `It'll arrive when you and ${name} are both online.`,
     full: (name) => `Not sent yet: ${name}'s mailbox is full. Your nara will keep trying.`,

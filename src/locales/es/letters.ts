@@ -40,7 +40,8 @@ export const letters: typeof english.letters = {
   status: {
     pending: () => "Enviando…",
     offline: () => "Esperando conexión",
-    sent: (name) => `Enviada. Llegará cuando vuelva ${name}.`,
+    sent: () => "Enviada",
+    waiting: (name) => `Enviada. Llegará cuando vuelva ${name}.`,
     delivered: () => "Entregada",
     "no-mailbox": (name) => `Llegará cuando ${name} y tú estén en línea a la vez.`,
     full: (name) => `Aún sin enviar: ${name} tiene el buzón lleno. Tu nara seguirá intentándolo.`,

@@ -1,5 +1,5 @@
 /** Whether a neighbour is shown as online. A nara that is cut off cannot know it. */
-import type { NeighbourView, OnlineState } from "../../nara/view/view.ts";
+import type { FriendView, NeighbourView, OnlineState } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
 
 /**
@@ -17,3 +17,10 @@ export const shownOnline = (
   { online }: Pick<NeighbourView, "online">,
   view: Parameters<typeof isCutOff>[0],
 ): ShownOnline => (online === "ONLINE" && isCutOff(view) ? "UNKNOWN" : online);
+
+export const isFriendAwake = (
+  { neighbours }: Pick<NaraView, "neighbours">,
+  { key, elsewhere }: FriendView,
+): boolean =>
+  elsewhere === "awake" ||
+  neighbours.some(({ publicKey, online }) => publicKey === key && online === "ONLINE");

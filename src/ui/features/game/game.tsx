@@ -13,6 +13,7 @@ import { Creature } from "../../components/creature/creature.tsx";
 import { Dialog } from "../../components/dialog.tsx";
 import { MailTrouble, markOthersRead } from "../../components/friend-mail.tsx";
 import { FriendOrNaraName, NamesIn, NaraName } from "../../components/nara-name.tsx";
+import { isFriendAwake } from "../../components/shown-online.ts";
 import { describeHands, gameResult } from "./game-result.ts";
 import "./game.css";
 
@@ -94,13 +95,9 @@ const WithFriend = (props: { readonly friend: FriendView }) => {
     const is = state();
     if (is === undefined || is === "over") return lastResultText();
     const turn = texts.turns[is](name());
-    const isAsleep = is === "their turn" && !isAwake();
+    const isAsleep = is === "their turn" && !isFriendAwake(client.view, props.friend);
     return isAsleep ? `${turn} ${texts.resultLater(name())}` : turn;
   };
-  const isAwake = (): boolean =>
-    client.view.neighbours.some(
-      ({ publicKey, online }) => publicKey === props.friend.key && online === "ONLINE",
-    );
   const legend = (): string => {
     if (state() === "their turn") return texts.waitingFor(name());
     return state() === "over" ? texts.playAgain : texts.choose;

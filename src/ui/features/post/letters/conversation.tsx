@@ -4,10 +4,9 @@ import type { FriendView } from "../../../../nara/view/view.ts";
 import { findFriend, useFriendName, useNameOf } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
-import { asNeighbour } from "../../../base/with-friends.ts";
 import { Creature } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
-import { isCutOff } from "../../../components/shown-online.ts";
+import { isCutOff, isFriendAwake } from "../../../components/shown-online.ts";
 import { Composer } from "./composer.tsx";
 import { daysBetween, History } from "./history.tsx";
 import "./conversation.css";
@@ -42,16 +41,12 @@ const FriendHeading = (props: { readonly friend: FriendView }) => {
   const { client, now } = usePage();
   const { presence: texts } = useTexts("letters");
   const friendName = useFriendName();
-  const neighbour = () =>
-    asNeighbour(
-      props.friend,
-      client.view.neighbours.find(({ publicKey }) => publicKey === props.friend.key),
-    );
-  const isAwake = (): boolean => neighbour().online === "ONLINE";
+  const isAwake = (): boolean => isFriendAwake(client.view, props.friend);
   const presence = (): string | undefined => {
     if (isCutOff(client.view)) return undefined;
     if (isAwake()) return texts.awake;
-    const seenAtMs = Math.min(neighbour().lastSeenAtMs, now());
+    const nara = client.view.neighbours.find(({ publicKey }) => publicKey === props.friend.key);
+    const seenAtMs = Math.min(nara?.lastSeenAtMs ?? 0, now());
     return seenAtMs > 0 ? texts.asleepSince(seenAtMs, daysBetween(seenAtMs, now())) : texts.asleep;
   };
   return (

@@ -2,22 +2,22 @@
 import type { Catalogue } from "../../../../locales/catalogue.ts";
 import type { MailState, PostOfficeState } from "../../../../nara/view/view.ts";
 
-export interface DeliveryStatus {
-  readonly text: string;
-  readonly isError: boolean;
+interface DeliveryContext {
+  readonly friendName: string;
+  readonly isFriendAwake: boolean;
+  readonly postOffice: PostOfficeState;
 }
 
 /** Undefined for a letter from the friend. */
 export function describeDelivery(
   { status }: Catalogue["letters"],
   state: MailState,
-  postOffice: PostOfficeState,
-  friendName: string,
-): DeliveryStatus | undefined {
+  { friendName, isFriendAwake, postOffice }: DeliveryContext,
+): string | undefined {
   if (state === "unread" || state === "read") return undefined;
-  const isOffline = state === "pending" && postOffice === "unreachable";
-  return {
-    text: status[isOffline ? "offline" : state](friendName),
-    isError: state === "full" || state === "rejected",
-  };
+  if (state === "pending" && postOffice === "unreachable") return status.offline(friendName);
+  return status[state === "sent" && !isFriendAwake ? "waiting" : state](friendName);
 }
+
+export const isDeliveryError = (state: MailState | undefined) =>
+  state === "full" || state === "rejected";

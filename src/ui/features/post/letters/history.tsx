@@ -14,8 +14,9 @@ import { subjectOf, useFriendName } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Rows } from "../../../components/part.tsx";
+import { isFriendAwake } from "../../../components/shown-online.ts";
 import { describeHands } from "../../game/game-result.ts";
-import { describeDelivery } from "./delivery-status.ts";
+import { describeDelivery, isDeliveryError } from "./delivery-status.ts";
 import { Envelope, isTyping, Paper, paperId } from "./paper.tsx";
 
 const pageSize = 30;
@@ -77,7 +78,7 @@ export const History = (props: { readonly friend: FriendView }) => {
             {(letter) => (
               <Letter
                 letter={letter()}
-                friendName={friendName(props.friend)}
+                friend={props.friend}
                 showsStatus={letter() === lastOwnLetter()}
               />
             )}
@@ -112,21 +113,29 @@ export const History = (props: { readonly friend: FriendView }) => {
 
 interface LetterProps {
   readonly letter: MomentView;
-  readonly friendName: string;
+  readonly friend: FriendView;
   readonly showsStatus: boolean;
 }
 
 const Letter = (props: LetterProps) => {
   const { view } = usePage().client;
   const texts = useTexts("letters");
+  const friendName = useFriendName();
   const status = () =>
-    describeDelivery(texts, props.letter.state, view.friends.postOffice, props.friendName);
+    describeDelivery(texts, props.letter.state, {
+      friendName: friendName(props.friend),
+      isFriendAwake: isFriendAwake(view, props.friend),
+      postOffice: view.friends.postOffice,
+    });
   return (
     <div class="letter" classList={{ mine: props.letter.isMine }}>
-      <Paper letter={props.letter} author={props.letter.isMine ? texts.you : props.friendName} />
+      <Paper
+        letter={props.letter}
+        author={props.letter.isMine ? texts.you : friendName(props.friend)}
+      />
       <Show when={props.showsStatus}>
-        <p class="quiet-line" classList={{ trouble: status()?.isError }}>
-          {status()?.text}
+        <p class="quiet-line" classList={{ trouble: isDeliveryError(props.letter.state) }}>
+          {status()}
         </p>
       </Show>
     </div>

@@ -7,7 +7,7 @@ import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Face } from "../../../components/creature/creature.tsx";
 import { Rows } from "../../../components/part.tsx";
-import { describeDelivery } from "./delivery-status.ts";
+import { isDeliveryError } from "./delivery-status.ts";
 import { byLatestLetter, UnreadCount } from "./unread-letters.tsx";
 import "./letters.css";
 
@@ -39,17 +39,14 @@ export const LetterList = () => {
 };
 
 const PenFriend = (props: { readonly friend: FriendView }) => {
-  const { client, now } = usePage();
+  const { now } = usePage();
   const friendName = useFriendName();
   const texts = useTexts("letters");
   const { timeAgo } = useTexts("common");
   const unread = (): number => (props.friend.isMuted ? 0 : props.friend.unreadLetters);
   const error = (): string | undefined => {
-    const { lastLetter } = props.friend;
-    const { postOffice } = client.view.friends;
-    const name = friendName(props.friend);
-    const status = lastLetter && describeDelivery(texts, lastLetter.state, postOffice, name);
-    return status?.isError ? status.text : undefined;
+    const state = props.friend.lastLetter?.state;
+    return isDeliveryError(state) ? texts.status[state](friendName(props.friend)) : undefined;
   };
   /** Stands in for the preview. An unopened letter has none, because it is still sealed. */
   const note = (): string | undefined => {

@@ -7,12 +7,16 @@ import { Creature } from "../../../components/creature/creature.tsx";
 import { WithDreamViews } from "../../dreams/load-dreams.tsx";
 import { findLinks } from "./find-links.ts";
 
+/** The corners of a longer letter would stick out of the conversation. */
+const maxTiltedLength = 200;
+
 export const Paper = (props: { readonly letter: MomentView; readonly author: string }) => {
   const { now } = usePage();
   const dates = useTexts("dates");
   return (
     <div
       class="letter-paper"
+      classList={{ tilted: props.letter.text.length <= maxTiltedLength }}
       id={paperId(props.letter)}
       tabindex="-1"
       onPointerEnter={({ currentTarget }) => {
