@@ -41,9 +41,9 @@ import {
   tree,
   waves,
 } from "./props.ts";
-import type { DreamPicture } from "./stage.ts";
+import type { DrawPlace } from "./stage.ts";
 
-export const snailRace: DreamPicture = (stage) => {
+export const snailRace: DrawPlace = (stage) => {
   const eye = (x: number, y: number): Markup => [
     outlined(disc(white, x, y, 7)),
     disc(ink, x + 2, y + 1, 2.8),
@@ -98,7 +98,7 @@ export const snailRace: DreamPicture = (stage) => {
   ];
 };
 
-export const tandem: DreamPicture = (stage) => {
+export const tandem: DrawPlace = (stage) => {
   const orangeWheel = (x: number): Markup =>
     at(
       { x, y: 184, turn: x },
@@ -179,7 +179,7 @@ const cactus: Markup = [
   at({ x: 4, y: -66, size: 1.3 }, flower(pink)),
 ];
 
-export const mountain: DreamPicture = (stage) => {
+export const mountain: DrawPlace = (stage) => {
   const summit = [
     at({ x: -9, y: 3, size: 0.2, turn: -8 }, pine("#3f9c7c")),
     at({ x: -15, y: 5, size: 0.15, turn: -14 }, pine("#58b48c")),
@@ -228,7 +228,7 @@ export const mountain: DreamPicture = (stage) => {
   ];
 };
 
-export const desertDoor: DreamPicture = (stage) => {
+export const desertDoor: DrawPlace = (stage) => {
   const doorway = "M142 196V92a35 35 0 0 1 70 0v104z";
   const seaAtNight = [
     box("#28307c", 140, 50, 76, 150),

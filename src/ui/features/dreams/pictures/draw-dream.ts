@@ -10,10 +10,10 @@ import { box, element, pictureHeight, pictureWidth, white } from "./kit.ts";
 import { lighthouse, moonFishing, mushroomForest, nightTrain } from "./night-places.ts";
 import { cakeSummit, giantHands, giftBox, mothBall } from "./party-places.ts";
 import { balloon, cloudBath, paperPlane, sockRain } from "./sky-places.ts";
-import { createStage, type DreamCast, type DreamOptions, type DreamPicture } from "./stage.ts";
+import { createStage, type DrawPlace, type DreamCast, type DreamOptions } from "./stage.ts";
 import { frogPond, teaSea, underseaPost, whale } from "./water-places.ts";
 
-const pictures: Readonly<Record<Place, DreamPicture>> = {
+const pictures: Readonly<Record<Place, DrawPlace>> = {
   "moon-fishing": moonFishing,
   "tea-sea": teaSea,
   "giant-hands": giantHands,

@@ -39,9 +39,9 @@ import {
   starlight,
   tree,
 } from "./props.ts";
-import type { DreamPicture } from "./stage.ts";
+import type { DrawPlace } from "./stage.ts";
 
-export const pancakeBed: DreamPicture = (stage) => {
+export const pancakeBed: DrawPlace = (stage) => {
   const friedEggSun = [
     shape(white, "M-20-4q-2-16 14-15q10-6 19 3q12 6 6 18q0 14-16 14q-10 6-17-4q-10-4-6-16z"),
     disc("#ffc23c", 0, 0, 9.5),
@@ -120,7 +120,7 @@ export const pancakeBed: DreamPicture = (stage) => {
   ];
 };
 
-export const library: DreamPicture = (stage) => {
+export const library: DrawPlace = (stage) => {
   const shelf = (row: number): Markup => [
     repeat(27, (index) => {
       const height = cycle([34, 40, 30, 38, 36, 28, 41], index + row * 3);
@@ -200,7 +200,7 @@ export const library: DreamPicture = (stage) => {
   ];
 };
 
-export const snowGlobe: DreamPicture = (stage) => {
+export const snowGlobe: DrawPlace = (stage) => {
   const fur = "#f4a860";
   const cat = at(
     { x: 248, y: 104, turn: -10 },
@@ -270,7 +270,7 @@ export const snowGlobe: DreamPicture = (stage) => {
   ];
 };
 
-export const upsideDownHouse: DreamPicture = (stage) => {
+export const upsideDownHouse: DrawPlace = (stage) => {
   const topHat = outlined(
     shape("#6d5a9c", "M-14 2l-3-28h34L14 2z"),
     box(red, -15, -7, 30, 7),

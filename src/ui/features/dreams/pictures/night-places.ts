@@ -39,9 +39,9 @@ import {
   starfield,
   waves,
 } from "./props.ts";
-import type { DreamPicture } from "./stage.ts";
+import type { DrawPlace } from "./stage.ts";
 
-export const moonFishing: DreamPicture = (stage) => {
+export const moonFishing: DrawPlace = (stage) => {
   const moon = [
     outlined(shape("#ffe9a8", "M116 34A72 72 0 1 0 198 136A60 60 0 0 1 116 34z")),
     disc("#f5d47e", 76, 92, 7),
@@ -82,7 +82,7 @@ export const moonFishing: DreamPicture = (stage) => {
   ];
 };
 
-export const nightTrain: DreamPicture = (stage) => {
+export const nightTrain: DrawPlace = (stage) => {
   const viaduct = [
     shape("#5d62a8", `M0 180h320v60${"h-9v-20a23 23 0 0 0-46 0v20h-9".repeat(5)}z`),
     box("#8a8fd0", 0, 176, 320, 7),
@@ -159,7 +159,7 @@ export const nightTrain: DreamPicture = (stage) => {
   ];
 };
 
-export const lighthouse: DreamPicture = (stage) => {
+export const lighthouse: DrawPlace = (stage) => {
   const towerOutline = "M82 100h60l12 102H70z";
   const tower = [
     stage.clip(
@@ -234,7 +234,7 @@ export const lighthouse: DreamPicture = (stage) => {
   ];
 };
 
-export const mushroomForest: DreamPicture = (stage) => {
+export const mushroomForest: DrawPlace = (stage) => {
   const silhouette = (colour: string): Markup =>
     shape(colour, "M-5 0l2-52q-24 2-24-5C-22-84 22-84 27-57q0 7-24 5L5 0z");
   const toadstool = (cap: string): Markup => [

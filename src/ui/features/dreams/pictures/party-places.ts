@@ -40,11 +40,11 @@ import {
   starlight,
   tent,
 } from "./props.ts";
-import type { DreamPicture } from "./stage.ts";
+import type { DrawPlace } from "./stage.ts";
 
 const steel = "#e4e8f4";
 
-export const giantHands: DreamPicture = (stage) => {
+export const giantHands: DrawPlace = (stage) => {
   const glare = symmetric(
     outlined(shape(white, "M4-2l15-5q3 14-7 14q-8 0-8-9z")),
     disc(ink, 11, 2, 2.6),
@@ -116,7 +116,7 @@ export const giantHands: DreamPicture = (stage) => {
   ];
 };
 
-export const giftBox: DreamPicture = (stage) => {
+export const giftBox: DrawPlace = (stage) => {
   /** An open box, with the middle of its front rim at (0, 0). */
   const openBox = (
     width: number,
@@ -197,7 +197,7 @@ export const giftBox: DreamPicture = (stage) => {
   ];
 };
 
-export const cakeSummit: DreamPicture = (stage) => {
+export const cakeSummit: DrawPlace = (stage) => {
   /** One tier, with the middle of its top at (160, y). Each drip of icing is 20 wide. */
   const tier = (y: number, drips: number, sponge: string): Markup => {
     const half = drips * 10;
@@ -267,7 +267,7 @@ export const cakeSummit: DreamPicture = (stage) => {
   ];
 };
 
-export const mothBall: DreamPicture = (stage) => {
+export const mothBall: DrawPlace = (stage) => {
   const tiles = repeat(64, (index) =>
     box(
       cycle(["#fff8d8", "#ffe9a8", "#fffdf2", "#f7dc94", "#fff3c4"], index * 7 + (index >> 4)),

@@ -38,9 +38,9 @@ import {
   sparkle,
   tree,
 } from "./props.ts";
-import type { DreamPicture } from "./stage.ts";
+import type { DrawPlace } from "./stage.ts";
 
-export const balloon: DreamPicture = (stage) => {
+export const balloon: DrawPlace = (stage) => {
   const seeds = [5, 6, 5, 3].map((count, row) =>
     repeat(count, (index) =>
       oval("#ffe9a8", (index - (count - 1) / 2) * 19, row * 19 - 22, 1.8, 3),
@@ -108,7 +108,7 @@ export const balloon: DreamPicture = (stage) => {
   ];
 };
 
-export const paperPlane: DreamPicture = (stage) => {
+export const paperPlane: DrawPlace = (stage) => {
   const nearWing = "M128-14L-84 52l-22-46z";
   const airmailBorder = at(
     { x: -84, y: 52, turn: -17.3 },
@@ -162,7 +162,7 @@ const goggles: Markup = [
   outlined(symmetric(disc(wood, 9, 4, 8.5), disc("#d8f4ff", 9, 4, 5.5))),
 ];
 
-export const cloudBath: DreamPicture = (stage) => {
+export const cloudBath: DrawPlace = (stage) => {
   const rainbow = [red, "#ffb454", gold, mint, blue].map((colour, index) =>
     line(
       colour,
@@ -234,7 +234,7 @@ export const cloudBath: DreamPicture = (stage) => {
   ];
 };
 
-export const sockRain: DreamPicture = (stage) => {
+export const sockRain: DrawPlace = (stage) => {
   const sock = (colour: string): Markup => [
     outlined(shape(colour, "M-5-14H5V0l7 4q5 7-4 8L-4 6q-2-2-1-6z")),
     line(white, 2, "M-3.2-10h6.4M-3.2-5.5h6.4"),

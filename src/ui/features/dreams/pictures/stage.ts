@@ -58,7 +58,7 @@ export interface DreamStage {
 }
 
 /** Draws one place. */
-export type DreamPicture = (stage: DreamStage) => Markup;
+export type DrawPlace = (stage: DreamStage) => Markup;
 
 export function createStage(
   { dreamer, companions: [companion, extra] }: DreamCast,

@@ -39,9 +39,9 @@ import {
   starfield,
   waves,
 } from "./props.ts";
-import type { DreamPicture } from "./stage.ts";
+import type { DrawPlace } from "./stage.ts";
 
-export const teaSea: DreamPicture = (stage) => {
+export const teaSea: DrawPlace = (stage) => {
   const lemonSun = at(
     { x: 262, y: 54 },
     faded(0.35, disc(white, 0, 0, 44)),
@@ -100,7 +100,7 @@ export const teaSea: DreamPicture = (stage) => {
   ];
 };
 
-export const underseaPost: DreamPicture = (stage) => {
+export const underseaPost: DrawPlace = (stage) => {
   const bubble = (x: number, y: number, radius: number): Markup =>
     at(
       { x, y },
@@ -179,7 +179,7 @@ export const underseaPost: DreamPicture = (stage) => {
   ];
 };
 
-export const frogPond: DreamPicture = (stage) => {
+export const frogPond: DrawPlace = (stage) => {
   const padOutline = "M14 4l18 3.1A42 11 0 1 0 20 9.7z";
   const lilyPad = (x: number, y: number, size: number): Markup =>
     at(
@@ -256,7 +256,7 @@ export const frogPond: DreamPicture = (stage) => {
   ];
 };
 
-export const whale: DreamPicture = (stage) => {
+export const whale: DrawPlace = (stage) => {
   const bodyOutline =
     "M40 128C40 86 90 80 130 84c50 4 84 40 116 28q12-6 12-22q-22-4-24-26q20 0 30 14q8-16 30-16q0 24-20 30C278 150 210 176 126 176C70 176 40 160 40 128z";
   const body = [
