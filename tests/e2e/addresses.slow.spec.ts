@@ -66,7 +66,7 @@ test("a shared link also shows a nara that is asleep", async ({ page, browser })
   await newcomer.goto(`${server.url}/embed/${asleep}`);
   await expect(newcomer.getByText("asleep")).toBeVisible();
   await newcomer.goto(`${server.url}/nara/${asleep}`);
-  await expect(sheet(newcomer).getByText("It is asleep now.")).toBeVisible();
+  await expect(sheet(newcomer).getByText("It's asleep right now.")).toBeVisible();
   await newcomer.close();
 });
 
@@ -75,8 +75,8 @@ test("a link to something unknown says so, whatever its address contains", async
   page.on("pageerror", ({ message }) => errors.push(message));
   await visit(page, server.url);
   for (const [path, text] of [
-    ["/nara/<img src=x onerror=alert(1)>", "has not met it yet"],
-    ["/nara/%E0%", "has not met it yet"],
+    ["/nara/<img src=x onerror=alert(1)>", "haven't met yet"],
+    ["/nara/%E0%", "haven't met yet"],
     ["/under-the-hood/unknown?name=<b>", "No checkpoints yet"],
     ["/event/unknown", "doesn't remember this."],
     ["/post/unknown", "This postcard isn't in your album"],

@@ -5,7 +5,6 @@ import { startChromium } from "./engines/chromium.ts";
 import type { Engine, Tab } from "./engines/engine.ts";
 import { startFirefox } from "./engines/firefox.ts";
 import { startWebKit } from "./engines/webkit.ts";
-import { shortName } from "./support/nara-page.ts";
 import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startServer } from "./support/server.ts";
 import { startWebsite } from "./support/website.ts";
@@ -37,7 +36,7 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
 
       await test.step("it teases the resident", async () => {
         await openPageOf(tab, resident);
-        await click(tab, "button", `Tease ${shortName(resident)}`);
+        await click(tab, "button", "Tease");
         await expect.poll(() => textOf(tab, "dialog [role=status]")).toMatch(/^“.+”/);
       });
 
@@ -57,7 +56,7 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
         expect(await nameOfNara(second)).toBe(me);
         await tab.close();
         await openPageOf(second, resident);
-        await expect.poll(() => textOf(second, "dialog h2")).toBe(resident);
+        await expect.poll(() => textOf(second, "dialog h2")).toContain(resident);
       });
     } finally {
       await engine.close();
@@ -113,7 +112,7 @@ async function textOf(tab: Tab, selector: string): Promise<string> {
  */
 async function openPageOf(tab: Tab, name: string): Promise<void> {
   await click(tab, "nav a", "Neighbours");
-  await click(tab, "a", shortName(name));
+  await click(tab, `main a[href$="/nara/${name}"]`, "");
 }
 
 /** Waits for an element that matches the selector and contains this text, and clicks it. */

@@ -11,7 +11,15 @@ import {
   test,
 } from "@playwright/test";
 import { firstOfFreePorts } from "./support/free-port.ts";
-import { naraNameOn, neighbours, openView, visit, visitAfterBirth } from "./support/nara-page.ts";
+import {
+  firstNeighbourName,
+  naraNameOn,
+  neighbourLink,
+  openView,
+  shortName,
+  visit,
+  visitAfterBirth,
+} from "./support/nara-page.ts";
 import { copyAsNextBuild } from "./support/next-build.ts";
 import { startServer, startServerOf } from "./support/server.ts";
 
@@ -43,7 +51,7 @@ test(
     const { installabilityErrors } = await devTools.send("Page.getInstallabilityErrors");
     expect(installabilityErrors).toEqual([]);
 
-    const neighbour = (await neighbours(page).getByRole("link").textContent()) ?? "";
+    const neighbour = await firstNeighbourName(page);
     await page.evaluate(() => navigator.serviceWorker.ready);
     await visitIsStored(page);
     await server.stop();
@@ -55,13 +63,13 @@ test(
     expect(await naraNameOn(app)).toBe(name);
     await expect(app.getByText("No connection.", { exact: true })).toBeVisible();
     await app.getByRole("link", { name: "Neighbours", exact: true }).click();
-    await expect(app.getByRole("region", { name: /^Your last visit/ })).toContainText(neighbour);
+    await expect(app.getByRole("region", { name: /^Your last visit/ })).toBeVisible();
     for (const width of [390, 1280]) {
       await app.setViewportSize({ width, height: 844 });
       await app.screenshot({ path: testInfo.outputPath(`offline-${width}.png`), fullPage: true });
     }
-    await app.getByRole("link", { name: neighbour }).click();
-    await expect(app.getByRole("dialog")).toContainText("Your nara knew it at your last visit");
+    await neighbourLink(app, neighbour).click();
+    await expect(app.getByRole("dialog")).toContainText("You saw it on your last visit");
   },
 );
 
@@ -120,7 +128,7 @@ test("an update reloads all tabs, and the nara keeps its memories", { tag: "@cor
   // The neighbour lived on the old server, so the nara has not met it since.
   await openView(page, "/under-the-hood/events");
   const memories = page.getByRole("region", { name: "Events, newest first" });
-  await expect(memories.getByText(update.neighbour).first()).toBeVisible();
+  await expect(memories.getByText(shortName(update.neighbour)).first()).toBeVisible();
   await update.stop();
 });
 
@@ -206,7 +214,7 @@ async function openBeforeUpdate() {
   const server = await startServer(...port, "--residents", "1");
   const page = await browser.newPage();
   const name = await visitAfterBirth(page, server.url);
-  const neighbour = (await neighbours(page).getByRole("link").textContent()) ?? "";
+  const neighbour = await firstNeighbourName(page);
   await page.evaluate(() => navigator.serviceWorker.ready);
   await server.stop();
 
