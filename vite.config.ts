@@ -5,7 +5,12 @@
 import { defineConfig, type EnvironmentOptions, type Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
 import solid from "vite-plugin-solid";
-import { inlineFileGuard, integrityOf, repeatableImports } from "./scripts/loading-plugins.ts";
+import {
+  inlineFileGuard,
+  integrityOf,
+  precompress,
+  repeatableImports,
+} from "./scripts/loading-plugins.ts";
 
 /** Writes the names and hashes of all files of the app into the service worker, which stores them. */
 const serviceWorker = VitePWA({
@@ -54,6 +59,7 @@ export default defineConfig({
     serviceWorker,
     inlineFileGuard(),
     repeatableImports(),
+    precompress(),
   ],
   // The version of the protocol between pages and their worker (src/worker/protocol.ts).
   define: { buildTimeS: Math.floor(Date.now() / 1000) },

@@ -10,6 +10,7 @@ import { withChromium } from "./chromium.ts";
 import { printMeasurement } from "./report.ts";
 
 const maxPercent = 5;
+const maxRatio = 1.5;
 
 /** @param spanMs the page settles for this time, and is then measured for the same time. */
 export async function reportIdle(spanMs: number): Promise<void> {
@@ -21,8 +22,8 @@ export async function reportIdle(spanMs: number): Promise<void> {
     unit: "% of a core",
     baseline,
     ratio: figure / baseline,
-    budget: `≤ ${maxPercent} %`,
-    isWithinBudget: figure <= maxPercent,
+    budget: `≤ ${maxPercent} %, and ≤ ${maxRatio} × the baseline`,
+    isWithinBudget: figure <= maxPercent && figure <= maxRatio * baseline,
   });
 }
 

@@ -1,7 +1,10 @@
-/** What the build adds so that a page survives failed downloads (docs/explanation/loading.md). */
+/** What the build adds so that a page loads quickly and survives failed downloads (docs/explanation/loading.md). */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { promisify } from "node:util";
+import { brotliCompress } from "node:zlib";
 import type { Plugin } from "vite";
 import { broken as en } from "../src/locales/en/common.ts";
 import { broken as es } from "../src/locales/es/common.ts";
@@ -53,4 +56,22 @@ export const inlineFileGuard = (): Plugin => ({
       "</title>",
       () => `</title>\n    <script>(${guardFiles})(${JSON.stringify({ en, es })})</script>`,
     ),
+});
+
+/**
+ * Writes a Brotli copy beside each script and style sheet of the page. They are a sixth smaller than with gzip,
+ * but compressing them takes seconds, so the server cannot do it when it starts.
+ */
+export const precompress = (): Plugin => ({
+  name: "precompress",
+  applyToEnvironment: ({ name }) => name === "client",
+  async writeBundle({ dir = "" }, bundle) {
+    const paths = Object.keys(bundle)
+      .filter((name) => /\.(js|css)$/.test(name))
+      .map((name) => join(dir, name));
+    const compress = promisify(brotliCompress);
+    await Promise.all(
+      paths.map(async (path) => writeFile(`${path}.br`, await compress(readFileSync(path)))),
+    );
+  },
 });

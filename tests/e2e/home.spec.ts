@@ -52,7 +52,7 @@ for (const viewport of [
     expect(tags.filter(({ left, right }) => left < 0 || right > viewport.width)).toEqual([]);
 
     await page.getByRole("link", { name: /^Aura/ }).click();
-    await expect(page.getByRole("dialog")).toContainText(/its soul.*with age/);
+    await expect(page.getByRole("dialog")).toContainText(/soul and name.*tint/);
     expect(await complaintsOf(page)).toEqual([]);
   });
 }

@@ -234,7 +234,9 @@ test("a class of 100 behind one address uses the page, the plaza, tunnels and a 
   const { first } = await freeRange();
   const relay = await relayFor(context, `--mesh-cidr 127.43.0.0/23 --mesh-port ${first}`);
   const from = "127.1.0.1";
-  const files = Object.keys(filesIn(join(buildFolder, "page")));
+  const files = Object.keys(filesIn(join(buildFolder, "page"))).filter(
+    (name) => !name.endsWith(".br"),
+  );
   const attend = async (name: string) => {
     for (const file of files) {
       const headers = { "accept-encoding": "gzip" };

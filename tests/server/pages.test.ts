@@ -3,7 +3,7 @@
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { gunzipSync } from "node:zlib";
+import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { shortName } from "../../src/shared/short-name.ts";
 import { nowNs, residentsOf, serverForFile, signerNamed } from "./support/fixtures.ts";
@@ -83,6 +83,12 @@ test.each(["/", script])("%s can be compressed, revalidated and asked with HEAD"
   expect(await ask(server, path, { headers: known })).toMatchObject({ status: 304, text: "" });
   expect(await statusAt(server, path, { headers: { "if-none-match": '"old"' } })).toBe(200);
   expect(await ask(server, path, { method: "HEAD" })).toMatchObject({ status: 200, text: "" });
+});
+
+test("a browser that accepts Brotli gets scripts in it", async () => {
+  const packed = await ask(server, script, { headers: { "accept-encoding": "gzip, br" } });
+  expect(packed.headers["content-encoding"]).toBe("br");
+  expect(brotliDecompressSync(packed.bytes).equals((await ask(server, script)).bytes)).toBe(true);
 });
 
 test("a missing page has a link to the nara, and pages can only be read", async () => {

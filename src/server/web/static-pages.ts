@@ -6,7 +6,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { gzipSync } from "node:zlib";
+import { brotliDecompressSync, gzipSync } from "node:zlib";
 import { type Context, Hono, type HonoRequest } from "hono";
 import { etag, RETAINED_304_HEADERS } from "hono/etag";
 import { serveStatic } from "hono/serve-static";
@@ -22,6 +22,8 @@ interface StoredFile {
   readonly plain: Uint8Array<ArrayBuffer>;
   /** Undefined if compressing does not help. */
   readonly gzipped: Uint8Array<ArrayBuffer> | undefined;
+  /** From the build (scripts/loading-plugins.ts). */
+  readonly brotli?: Uint8Array<ArrayBuffer> | undefined;
   readonly etag: string;
 }
 
@@ -92,7 +94,7 @@ const serve = (find: (name: string) => StoredFile | undefined, path?: string) =>
     async getContent(asked, { header }) {
       const [, name = "", ending] = /^(.*?)(\.(?:gz|br|zst))?$/s.exec(asked) ?? [];
       const file = find(name);
-      const bytes = ending === undefined ? file?.plain : ending === ".gz" && file?.gzipped;
+      const bytes = { "": file?.plain, ".gz": file?.gzipped, ".br": file?.brotli }[ending ?? ""];
       if (file === undefined || !bytes) return null;
       header("etag", file.etag);
       header("content-length", String(bytes.length));
@@ -134,10 +136,19 @@ export const errorPage = (status: number, text: string, more: object = {}): Resp
 function* readFiles(folder: string, start = ""): Iterable<[string, StoredFile]> {
   for (const entry of readdirSync(folder, { withFileTypes: true })) {
     const [path, name] = [join(folder, entry.name), start + entry.name];
-    if (entry.name.startsWith(".")) continue;
+    if (entry.name.startsWith(".") || entry.name.endsWith(".br")) continue;
     if (entry.isDirectory()) yield* readFiles(path, `${name}/`);
-    if (entry.isFile()) yield [name, stored(readFileSync(path))];
+    if (!entry.isFile()) continue;
+    const file = stored(readFileSync(path));
+    yield [name, { ...file, brotli: file.gzipped && readBrotliCopy(path, file.plain) }];
   }
+}
+
+/** Undefined if there is none, or if the file was changed after the build. */
+function readBrotliCopy(path: string, plain: Uint8Array): StoredFile["brotli"] {
+  if (!existsSync(`${path}.br`)) return undefined;
+  const copy = readFileSync(`${path}.br`);
+  return brotliDecompressSync(copy).equals(plain) ? new Uint8Array(copy) : undefined;
 }
 
 function stored(bytes: Uint8Array): StoredFile {

@@ -2,7 +2,7 @@
  * Brings the drawn creatures of a page to life: they blink, look around, watch the pointer, and show moods.
  *
  * Frames cost battery (docs/explanation/battery.md). Eyes move in jumps, so they need one frame each. While
- * nobody touches the page, all creatures share one beat, and each beat costs two frames. A body
+ * nobody touches the page, all creatures share one beat, which costs one frame, or two with a blink. A body
  * breathes only while the person is active. Without animations, only the moods change.
  */
 import { clamp } from "../../shared/clamp.ts";
@@ -35,9 +35,6 @@ export interface Creatures {
 }
 
 interface Ways {
-  /** It blinks on every nth beat. */
-  readonly blinksEvery: number;
-  readonly blinkMs: number;
   /** How far its eyes turn, in units of the drawing. */
   readonly gazeReach: number;
   /** Degrees that it leans towards the pointer; away from it if negative. */
@@ -48,32 +45,24 @@ interface Ways {
 
 const waysOf: Readonly<Record<Temper, Ways>> = {
   calm: {
-    blinksEvery: 4,
-    blinkMs: 340,
     gazeReach: 3.5,
     lean: 1,
     breathMs: 4600,
     whenPatted: "happy",
   },
   shy: {
-    blinksEvery: 2,
-    blinkMs: 110,
     gazeReach: 4.5,
     lean: -4,
     breathMs: 2800,
     whenPatted: "happy",
   },
   proud: {
-    blinksEvery: 3,
-    blinkMs: 200,
     gazeReach: 4.5,
     lean: -1.5,
     breathMs: 3600,
     whenPatted: "happy",
   },
   lively: {
-    blinksEvery: 2,
-    blinkMs: 130,
     gazeReach: 6,
     lean: 5,
     breathMs: 2200,
@@ -81,7 +70,11 @@ const waysOf: Readonly<Record<Temper, Ways>> = {
   },
 };
 
-const beatMs = 1900;
+const beatMs = 3500;
+/** All eyes reopen in the same frame. */
+const blinkMs = 150;
+/** Smaller creatures, such as the faces in lists, keep still. They would enlarge the area that a beat redraws. */
+const blinksFromPx = 50;
 /** Eyes stay on the pointer for this long after it has moved. */
 const attentionMs = 2500;
 /** A smaller creature only moves its eyes. */
@@ -103,10 +96,10 @@ const glances = [
 const wobble = ["1", "1.13 0.84", "0.94 1.08", "1.03 0.97", "1"].map((scale) => ({ scale }));
 const breath = ["1", "0.985 1.035", "1"].map((scale) => ({ scale, easing: "ease-in-out" }));
 
-/** @param onBeat called on each beat on which a creature is visible, so that slow things share its frames */
+/** @param onBeat gets the number of each beat on which a creature moves, so that slow things share its frames */
 export function createCreatures(
   page: Window & typeof globalThis,
-  onBeat: (nowMs: number) => void = () => {},
+  onBeat: (beat: number) => void = () => {},
 ): Creatures {
   const all = new WeakMap<Element, LivingCreature>();
   const visible = new Map<Element, LivingCreature>();
@@ -121,10 +114,23 @@ export function createCreatures(
     }
   });
 
+  let beat = 0;
   page.setInterval(() => {
-    if (page.document.hidden || stillness.matches || visible.size === 0) return;
-    for (const creature of visible.values()) creature.beat();
-    onBeat(page.performance.now());
+    if (page.document.hidden || stillness.matches) return;
+    const moving = [...visible].flatMap(([element, creature]) =>
+      element.clientWidth < blinksFromPx ? [] : creature,
+    );
+    if (moving.length === 0) return;
+    beat += 1;
+    for (const creature of moving) creature.glance();
+    onBeat(beat);
+    // Blinks need a second frame, so they all happen on even beats.
+    if (beat % 2 !== 0) return;
+    const blinking = moving.filter((creature) => creature.wantsToBlink(beat / 2));
+    for (const creature of blinking) creature.setEyesShut(true);
+    page.setTimeout(() => {
+      for (const creature of blinking) creature.setEyesShut(false);
+    }, blinkMs);
   }, beatMs);
 
   const watchPointer = ({ clientX: x, clientY: y }: PointerEvent): void => {
@@ -156,7 +162,10 @@ export function createCreatures(
 }
 
 interface LivingCreature extends CreatureHandle {
-  beat(): void;
+  glance(): void;
+  /** Each creature skips one round in three, so that they do not all blink together. */
+  wantsToBlink(round: number): boolean;
+  setEyesShut(areShut: boolean): void;
   watch(pointer: Spot, box: DOMRect): void;
 }
 
@@ -173,7 +182,7 @@ function createCreature(
   let drawn = { ground: "", body: "" };
   let ways = waysOf.calm;
   let gaze = "translate(0 0)";
-  /** Each creature begins at another beat, so that they do not all blink together. */
+  /** Each creature begins at another beat, so that they do not all look the same way. */
   let beats = number;
   let attentiveUntilMs = 0;
   let moodTimer: number | undefined;
@@ -232,12 +241,10 @@ function createCreature(
       feel(shown?.mood === "asleep" ? "stirring" : ways.whenPatted, pattedMs);
       if (!isStill()) body.animate(wobble, { duration: 650, easing: "ease-out" });
     },
-    beat() {
+    wantsToBlink: (round) => (round + number) % 3 !== 0,
+    setEyesShut: (areShut) => setOn(".eye", areShut ? "scale(1.1 0.14)" : ""),
+    glance() {
       beats += 1;
-      if (beats % ways.blinksEvery === 0) {
-        setOn(".eye", "scale(1.1 0.14)");
-        page.setTimeout(() => setOn(".eye", ""), ways.blinkMs);
-      }
       if (Date.now() < attentiveUntilMs) return;
       const [x, y] = glances[beats % glances.length] ?? [0, 0];
       turnEyes(x, y);

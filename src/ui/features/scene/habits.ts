@@ -11,15 +11,11 @@ import type { Stage } from "./stage.ts";
 export type Habit = "notice-person" | keyof Spoken["habits"];
 
 /** Time between two habits. */
-export const habitPauseMs = 40_000;
+export const habitPauseMs = 45_000;
 export const habitLastsMs = 2400;
-const movesMs = 1100;
-/** Ten frames a second while the body moves, and two while the word disappears. */
-const framesAtMs = [
-  ...Array.from({ length: movesMs / 100 }, (_, at) => 100 * (at + 1)),
-  2100,
-  2200,
-];
+const movesMs = 900;
+/** Stop motion: six frames while the body moves. The word then stays until the habit ends. */
+const framesAtMs = [150, 300, 450, 600, 750, movesMs];
 
 /** @param hour of the person's clock  @param count how many habits came before */
 export const habitAt = (hour: number, count: number): Habit => {
