@@ -69,7 +69,7 @@ export const sampleNews = (
       signature: "",
       atMs: nowMs,
     }));
-    const card = { id: `card-${played}`, message: `who has my umbrella? (${played})`, hops };
+    const card = { id: `card-${played}`, message: "who has my umbrella?", hops };
     const { home, carriedCards } = view.postcards;
     const change =
       name === "postcard-home"

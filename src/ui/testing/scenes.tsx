@@ -27,8 +27,6 @@ const root = document.querySelector("#page");
 const catalogue = await translateDocument(window, preferredLanguage(window));
 if (root !== null) render(() => <App host={host} catalogue={catalogue} />, root);
 
-let isMine = true;
-
 /** Each change has a task of its own, so that the page shows it before the next one. */
 const send = (changesOf: (view: NaraView) => readonly NaraViewDelta[]): void => {
   if (state.status !== "running") return;
@@ -38,30 +36,31 @@ const send = (changesOf: (view: NaraView) => readonly NaraViewDelta[]): void => 
   }
 };
 
+// Each choice loads the page anew, because an open page paces its scenes and repeats none.
+const isMine = !asked.has("others");
+const chosen = sampleNames.find((name) => name === asked.get("play"));
+setTimeout(() => {
+  if (chosen !== undefined) send((view) => [sampleNews(chosen, view, Date.now(), isMine)]);
+  if (asked.get("play") === "far away") send((view) => sampleFarNews(view, Date.now()));
+}, 1000);
+
 const choice = document.querySelector("#choice");
 if (choice !== null) {
   render(
     () => (
       <>
+        {["mine", "count"].map(
+          (name) =>
+            asked.has(name) && <input type="hidden" name={name} value={asked.get(name) ?? ""} />,
+        )}
         <label>
-          <input
-            type="checkbox"
-            checked={isMine}
-            onChange={({ currentTarget }) => (isMine = currentTarget.checked)}
-          />{" "}
-          with my nara
+          <input type="checkbox" name="others" checked={!isMine} /> without my nara
         </label>
-        {sampleNames.map((name) => (
-          <button
-            type="button"
-            onClick={() => send((view) => [sampleNews(name, view, Date.now(), isMine)])}
-          >
+        {[...sampleNames, "far away"].map((name) => (
+          <button type="submit" name="play" value={name}>
             {name}
           </button>
         ))}
-        <button type="button" onClick={() => send((view) => sampleFarNews(view, Date.now()))}>
-          far away
-        </button>
       </>
     ),
     choice,

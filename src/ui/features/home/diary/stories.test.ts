@@ -68,6 +68,12 @@ test("a tease that the nara of a person made by itself is told as its own idea",
   ]);
 });
 
+test("a joke that residents repeat has one row", () => {
+  expect(told([tease(20, "owl", "mochi", true), tease(1, "fox", "mochi", true)])).toEqual([
+    "fox teases you / “boo”",
+  ]);
+});
+
 test("the howdys of residents are one story, and a person has its own", () => {
   const howdys = ["fox", "ben", "owl", "fox"].map(
     (actor, at): Activity => ({ ...base(9 - at, actor), type: "howdy" }),

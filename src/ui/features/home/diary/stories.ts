@@ -120,9 +120,10 @@ function wordingOf(
         withJoke(catalogue.jokes, { action: "tease", detail: activity.joke }),
       );
       const text = act("tease", activity.target, isOwnIdea);
-      return isOwnIdea
-        ? { text, detail: texts.ownIdea(joke), isByPerson: false }
-        : { text, detail: joke };
+      if (isOwnIdea) return { text, detail: texts.ownIdea(joke), isByPerson: false };
+      // A joke that residents tell several times a day has one row.
+      const id = activity.isOwnIdea ? `tease ${joke} ${activity.isMine} ${day}` : activity.id;
+      return { id, text, detail: joke };
     }
     case "wave": {
       const id = `wave ${subject} ${activity.target} ${day}`;
