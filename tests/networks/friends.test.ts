@@ -172,7 +172,7 @@ test("a mailbox update that does not fit is reported", async () => {
         method === "mailbox.update" ? refuse("quota") : server.request(method, params),
     }),
   });
-  await expect(done(ana.invite())).rejects.toThrow("no space");
+  await expect(done(ana.invite())).rejects.toThrow("can't take new friendships");
   expect(ana.view().friends).toMatchObject({ postOffice: "full", invitations: [] });
 });
 
