@@ -11,7 +11,7 @@ test("a character has three words, also at the ends of the scale", () => {
   ]);
   expect(character({ agreeableness: 100, sociability: 100, chill: 100 })).toEqual([
     "sweet-tempered",
-    "the life of the party",
+    "gregarious",
     "unbothered",
   ]);
   expect(character({ agreeableness: 61, sociability: 62, chill: 63 })).toEqual([

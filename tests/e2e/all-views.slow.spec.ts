@@ -76,7 +76,7 @@ test("a laptop and a phone show the whole map when it is chosen", async ({ page 
 
 test("axe finds no violation in the settings and the sheets of my nara", async ({ page }) => {
   await openWithNeighbour(page);
-  await checkSheet(page, addressOf("nara", await naraNameOn(page)), /own nara/);
+  await checkSheet(page, addressOf("nara", await naraNameOn(page)), "This is your nara.");
   await closeSheet(page);
   await checkSheet(page, addressOf("settings"));
   for (const fold of await sheet(page).locator("summary").all()) await fold.click();

@@ -69,9 +69,9 @@ test("a postcard travels through residents and another page, and returns with al
   const wall = postcards(alice.page);
   await wall.getByText(/^5 stops in/).click();
   const hops = await wall.locator("ol").getByRole("listitem").locator("bdi").allTextContents();
-  expect(hops).toContain(bob.name);
+  expect(hops).toContain(shortName(bob.name));
   expect(new Set(hops).size).toBe(5);
-  expect(hops.at(-1)).toBe(alice.name);
+  expect(hops.at(-1)).toBe(shortName(alice.name));
   await expect((await openPostcards(bob.page)).getByText("greetings from the hill")).toBeVisible();
   expect(await complaintsOf(alice.page)).toEqual([]);
 

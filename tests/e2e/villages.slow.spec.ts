@@ -73,7 +73,7 @@ test("readers of a website are neighbours, and those of another website are not"
   const size = await one.locator("nara-embed").boundingBox();
   // The scene lasts a few seconds, so the test looks for all its parts at the same time.
   await Promise.all([
-    expect(frameOn(other).getByRole("status")).toContainText(`you call to ${shortName(name)}`),
+    expect(frameOn(other).getByRole("status")).toContainText(`you call out to ${shortName(name)}`),
     expect(frameOn(one).getByRole("status")).toContainText("teases you"),
     expect(frameOn(one).locator(".thing[data-kind=pebble]")).toBeAttached(),
     frameOn(other).getByRole("button", { name: "Tease" }).click(),

@@ -398,5 +398,5 @@ test("a nara that has carried a postcard can answer it with a stamp", async () =
   expect((await waitFor(clock, bob.answerPostcard(card?.id ?? "", "🌸"))).ok).toBe(true);
   expect(bob.view().postcards.carriedCards).toMatchObject([{ answer: "🌸" }]);
   const texts = ana.view().timeline.map(({ text }) => text);
-  expect(texts).toContain("bob replies to ana's postcard");
+  expect(texts).toContain("bob answers ana's postcard");
 });

@@ -42,7 +42,7 @@ export const common = {
   /** One word for each of the three traits. */
   character: ({ agreeableness, sociability, chill }: Personality): readonly string[] => [
     fifthOf(agreeableness, ["contrary", "stubborn", "fair-minded", "easy-going", "sweet-tempered"]),
-    fifthOf(sociability, ["solitary", "shy", "sociable", "outgoing", "the life of the party"]),
+    fifthOf(sociability, ["solitary", "shy", "sociable", "outgoing", "gregarious"]),
     fifthOf(chill, ["excitable", "restless", "steady", "calm", "unbothered"]),
   ],
   buzz: { quiet: "quiet", humming: "humming", buzzing: "buzzing", allAbuzz: "all abuzz" },

@@ -244,7 +244,7 @@ export const labels = {
   greeting: (hour: number): string =>
     hour < 12 ? "Good morning" : hour < 18 ? "Good afternoon" : "Good evening",
   wakeUp: "Wake up",
-  afterNap: "Saved in your album. There will be a new dream tomorrow.",
+  afterNap: "Saved in your album. There'll be a new dream tomorrow.",
   sendTo: (name: string) => `Send to ${name}`,
   otherFriends: "Other friends",
   sent: (name: string) => `On its way to ${name}.`,

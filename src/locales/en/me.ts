@@ -2,8 +2,7 @@
 
 /** The page about my nara. */
 export const me = {
-  character: (traits: readonly string[], mood: string) =>
-    `${traits.join(", ")} · ${mood} right now`,
+  character: (traits: readonly string[], mood: string) => `${traits.join(", ")} · ${mood}`,
   places: {
     nara: { label: "Profile", meaning: "How the neighbours see you" },
     album: { label: "Album", meaning: "Dreams, presents and postcards" },

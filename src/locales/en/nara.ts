@@ -53,7 +53,7 @@ export const events = {
   social: {
     tease: (actor: string, target: string) => `${actor} teases ${target}`,
     wave: (actor: string, target: string) => `${actor} waves at ${target}`,
-    stamp: (actor: string, target: string) => `${actor} replies to ${target}'s postcard`,
+    stamp: (actor: string, target: string) => `${actor} answers ${target}'s postcard`,
     online: (_: string, target: string) => `${target} is here`,
     offline: (_: string, target: string) => `${target} has left`,
     "journey-pass": (actor: string, target: string) => `${actor} passed on ${target}'s postcard`,

@@ -10,14 +10,14 @@ const { ordinal } = common;
 /** The page with all neighbours. */
 export const neighbours = {
   title: "Neighbours",
-  areOnline: (online: number, all: number) => `${online} of ${all} online`,
+  areOnline: (online: number, all: number) => `${online} of ${all} awake`,
   clout: "Clout",
   search: "Search by name",
   found: (count: number) => `${count} found`,
   none: "No one yet. Neighbours show up here when they say howdy.",
   cutOff: "You're offline, so you can't see who's around.",
   kinds: {
-    person: { title: "People", help: "Visitors like you." },
+    person: { title: "People", help: "Visiting, just like you." },
     unknown: { title: "New faces", help: "They haven't introduced themselves yet." },
     resident: { title: "Residents", help: "They live here all year round." },
   },
@@ -44,7 +44,7 @@ const oneOrNumber = (count: number): string => (count === 1 ? "one" : String(cou
 /** The sheet about one neighbour. */
 export const profile = {
   whatIsThis: <Part>(homeLink: (words: string) => Part) => [
-    "A nara is a small creature that lives in a web page and makes friends. Now you've got one too. ",
+    "A nara is a little creature that lives in a web page and makes friends. Now you've got one too. ",
     homeLink("Meet your nara"),
   ],
   /** "It's stubborn, shy and calm." */

@@ -27,7 +27,7 @@ export const inviting = {
   paste: "Paste the link, or the whole message it came in.",
   opening: "Opening the invitation…",
   wantsToBeFriends: <Part>(name: Part) => [name, " wants to be your friend."],
-  whatIsThis: "A nara is a small creature that lives in a web page, and now you have one too.",
+  whatIsThis: "A nara is a little creature that lives in a web page, and now you have one too.",
   whatFriendsDo: "Friends can send each other sealed letters, even while one of them is away.",
   haveNaraElsewhere:
     "Already have a nara in the app or another browser? Copy this link and paste it there, under Invite a friend › I have an invitation.",

@@ -71,8 +71,8 @@ export const album = {
   stampFor: (name: string) => `Stamp for ${name}`,
   stampFrom: (name: string) => `Stamp from ${name}`,
   stampGiven: (writer: string, message: string, stamp: string) =>
-    `${writer} wrote: “${message}”\nYou answered with ${stamp}`,
-  stampReceived: (name: string, stamp: string) => `${name} answered your postcard with ${stamp}`,
+    `${writer} wrote: “${message}”\nYou replied with ${stamp}`,
+  stampReceived: (name: string, stamp: string) => `${name} replied to your postcard with ${stamp}`,
   gameTitle: (name: string) => `Game with ${name}`,
   /** For people who cannot see the picture. */
   description: (text: string, names: readonly string[]) =>

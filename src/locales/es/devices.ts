@@ -55,7 +55,7 @@ export const devices: typeof english.devices = {
     ready: (name) =>
       `Es ${name}. Continúa solo si es tuyo. Si alguien te ha enviado este enlace o código, podría leer todo lo que escribas.`,
     replaces: (name) =>
-      `Sustituirá a ${name} en este dispositivo. Tienes un día para deshacerlo en Ajustes.`,
+      `Reemplazará a ${name} en este dispositivo. Tienes un día para deshacerlo en Ajustes.`,
     accept: (name) => `Continuar como ${name}`,
     cancel: "Cancelar",
   },
@@ -105,7 +105,7 @@ export const devices: typeof english.devices = {
       unknown:
         "Se perderán los cambios que este dispositivo no haya sincronizado. Para comprobarlo, elige antes «Usar aquí».",
     },
-    alsoReplaced: "También se borrarán los naras que hayas sustituido en este dispositivo.",
+    alsoReplaced: "También se borrarán los naras que hayas reemplazado en este dispositivo.",
   },
   noNara: {
     reasons: {

@@ -7,12 +7,12 @@ const pastDay = (atMs: number, daysAgo: number): string =>
 export const letters: typeof english.letters = {
   title: "Cartas",
   noFriends: "Escribe a tus amigos, aunque no estén. Nadie más puede leer las cartas.",
-  invite: "Invitar a un amigo",
+  invite: "Invitar a alguien",
   writeFirst: "Escribe la primera carta",
   unopened: (count) => (count === 1 ? "Una carta sin abrir" : `${count} cartas sin abrir`),
   unread: (count) => (count === 1 ? "1 carta sin leer" : `${count} cartas sin leer`),
   from: (name, count) => `${count === 1 ? "Una carta" : `${count} cartas`} de ${name}`,
-  sealed: "sellada, solo tú puedes leerla",
+  sealed: "cerrada, solo tú puedes leerla",
   open: "Abrir",
   conversation: "Conversación",
   presence: {
@@ -24,8 +24,8 @@ export const letters: typeof english.letters = {
     },
     elsewhere: "en otra aldea",
   },
-  notAFriend: (name) => `Podrás escribirle a ${name} cuando sean amigos.`,
-  noLetters: (name) => `¡Saluda! Solo ${name} y tú pueden leer estas cartas.`,
+  notAFriend: (name) => `Podrás escribirle a ${name} cuando sea tu amigo.`,
+  noLetters: (name) => `¡Saluda! Estas cartas quedan entre ${name} y tú.`,
   showEarlier: "Ver cartas anteriores",
   day: (atMs, daysAgo) =>
     ["Hoy", "Ayer"][daysAgo] ??
@@ -43,14 +43,14 @@ export const letters: typeof english.letters = {
     sent: () => "Enviada",
     waiting: (name) => `Enviada. Llegará cuando vuelva ${name}.`,
     delivered: () => "Entregada",
-    "no-mailbox": (name) => `Llegará cuando ${name} y tú estén en línea a la vez.`,
+    "no-mailbox": (name) => `Llegará cuando coincidas en línea con ${name}.`,
     full: (name) => `Aún sin enviar: ${name} tiene el buzón lleno. Tu nara seguirá intentándolo.`,
     rejected: (name) => `No entregada: ${name} no acepta tus cartas.`,
   },
 };
 
 export const friendNews: typeof english.friendNews = {
-  accepted: (name) => ({ text: `${name} dijo que sí`, detail: "ya son amigos" }),
+  accepted: (name) => ({ text: `${name} dijo que sí`, detail: "ya es tu amigo" }),
   letter: (name) => `${name} te escribió`,
   sealed: "aún sin abrir",
   read: "vuelve a leerla o responde",

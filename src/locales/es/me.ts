@@ -1,13 +1,13 @@
 import type * as english from "../en/me.ts";
 
 export const me: typeof english.me = {
-  character: (traits, mood) => `${traits.join(", ")} · ahora, ${mood}`,
+  character: (traits, mood) => `${traits.join(", ")} · ${mood}`,
   places: {
     nara: { label: "Perfil", meaning: "Cómo te ven los vecinos" },
     album: { label: "Álbum", meaning: "Sueños, regalos y postales" },
     settings: { label: "Ajustes", meaning: "Nombre, idioma, copia de seguridad" },
     about: { label: "Ayuda", meaning: "¿Qué es un nara?" },
-    hood: { label: "Bajo el capó", meaning: "Eventos, conexión, cuaderno" },
+    hood: { label: "Entre bastidores", meaning: "Eventos, conexión, cuaderno" },
   },
 };
 

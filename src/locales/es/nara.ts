@@ -198,7 +198,7 @@ export const refusals: typeof english.refusals = {
 
 export const friends: typeof english.friends = {
   noFriend: "Aún no es tu amigo. Envíale antes una invitación.",
-  tooManyFriends: (most) => `Has llegado al límite de ${most} amigos. Elimina a alguno primero.`,
+  tooManyFriends: (most) => `Has llegado al límite de ${most} amigos. Quita a alguno primero.`,
   tooManyInvitations: (most) => `Tienes ${most} invitaciones pendientes. Retira alguna primero.`,
   tooManyMuted: (most) => `Has silenciado a ${most} naras. Deja de silenciar a uno primero.`,
   tooManyRequests: (name) =>
@@ -257,7 +257,7 @@ export const host: typeof english.host = {
     `En otras webs solo se ven los naras con nombre generado, así que nadie vería a ${name}.`,
   tooLate: "Ese nara ya se ha borrado. Si tienes una copia de seguridad, restáurala.",
   tooManyReplaced: (most) =>
-    `Ya has sustituido ${most} naras en un día. Recupera alguno o inténtalo más tarde.`,
+    `Ya has reemplazado ${most} naras en un día. Recupera alguno o inténtalo más tarde.`,
   signOutOffline:
     "Necesitas conexión para cerrar sesión. Inténtalo más tarde o borra los datos y las cookies de este sitio en el navegador.",
   signOutFailed:

@@ -3,7 +3,7 @@ import { common } from "./common.ts";
 
 export const neighbours: typeof english.neighbours = {
   title: "Vecinos",
-  areOnline: (online, all) => `${online} de ${all} en línea`,
+  areOnline: (online, all) => `${online} de ${all} ${online === 1 ? "despierto" : "despiertos"}`,
   clout: "Fama",
   search: "Buscar por nombre",
   found: (count) => (count === 1 ? "1 resultado" : `${count} resultados`),
@@ -35,7 +35,7 @@ const oneOrNumber = (count: number): string => (count === 1 ? "una" : String(cou
 
 export const profile: typeof english.profile = {
   whatIsThis: (homeLink) => [
-    "Un nara es una pequeña criatura que vive en una página web y hace amigos. Ahora tú también tienes uno. ",
+    "Un nara es una criaturita que vive en una página web y hace amigos. Ahora tú también tienes uno. ",
     homeLink("Conoce a tu nara"),
   ],
   character: (personality) =>
@@ -103,7 +103,7 @@ export const games: typeof english.games = {
   won: (name, mine, theirs) =>
     `Tu ${hand[mine]} ${beats[mine]} ${theHand[theirs].toLowerCase()} de ${name}.`,
   lost: (name, mine, theirs) => `${theHand[theirs]} de ${name} ${beats[theirs]} tu ${hand[mine]}.`,
-  drawn: (both) => `Los dos sacaron ${hand[both]}.`,
+  drawn: (both) => `Empate: ${hand[both]} contra ${hand[both]}.`,
   forfeited: (name) => `${name} no enseñó su jugada, así que ganas tú.`,
   reactions: {
     won: "Quiere la revancha.",
@@ -120,7 +120,7 @@ export const games: typeof english.games = {
   resultLater: (name) => `Sabrás quién ganó cuando vuelva ${name}.`,
   lastGame: (result) => `Última partida: ${result}`,
   standing: (name, { won, lost }) => {
-    if (won === lost) return `Van ${won}–${lost}.`;
+    if (won === lost) return `Empate, ${won}–${lost}.`;
     return won > lost ? `Vas ganando ${won}–${lost}.` : `${name} va ganando ${lost}–${won}.`;
   },
 };

@@ -24,6 +24,6 @@ export const notifications: typeof english.notifications = {
   bodies: {
     letter: "Toca para abrirla.",
     move: "Piedra, papel o tijera…",
-    accepted: "Ya son amigos.",
+    accepted: "Ya está entre tus amigos.",
   },
 };

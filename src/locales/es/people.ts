@@ -26,7 +26,7 @@ export const inviting: typeof english.inviting = {
   wantsToBeFriends: (name) => [name, " quiere ser tu amigo."],
   whatIsThis:
     "Un nara es una criaturita que vive en una página web, y ahora tú también tienes uno.",
-  whatFriendsDo: "Los amigos pueden enviarse cartas selladas, aunque el otro no esté.",
+  whatFriendsDo: "Los amigos pueden enviarse cartas privadas, aunque el otro no esté.",
   haveNaraElsewhere:
     "¿Ya tienes un nara en la app o en otro navegador? Copia este enlace y pégalo allí, en Invitar a alguien › Tengo una invitación.",
   accept: "Aceptar",
@@ -39,7 +39,7 @@ export const friendship: typeof english.friendship = {
   friends: { title: "Amigos", help: "Puedes escribirles aunque estén durmiendo." },
   isFriend: "Tu amigo.",
   isInvited: "Tu amigo, aunque todavía no sabe que aceptaste.",
-  ask: "Pedir amistad",
+  ask: "Enviar solicitud de amistad",
   asked: "Solicitud enviada.",
   askedWhileAway: (name) => `Solicitud enviada. ${name} la verá cuando vuelva.`,
   withdrawRequest: "Cancelar solicitud",
@@ -78,5 +78,5 @@ export const friendship: typeof english.friendship = {
   removeWarning: (name) =>
     `Se borrarán todas tus cartas con ${name} en todos tus dispositivos, y ${name} ya no podrá escribirte. No se puede deshacer.`,
   confirmRemove: "Quitar y borrar las cartas",
-  removed: "Ya no son amigos.",
+  removed: "Ya no está entre tus amigos.",
 };

@@ -7,7 +7,7 @@ export const postcards: typeof english.postcards = {
     "Manda una postal a dar la vuelta a la aldea. Volverá con un sello de cada nara que se encuentre.",
   message: "Mensaje",
   messagePlaceholder: "Saludos desde…",
-  address: ["Una vuelta por la aldea", "y de vuelta a"],
+  address: ["Una vuelta por la aldea", "y de regreso a"],
   everybodyReads: "Las postales son públicas: cualquiera puede leerlas.",
   emptyMessage: "Escribe algo primero.",
   tooLong: (over) =>

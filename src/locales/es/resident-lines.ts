@@ -3,7 +3,7 @@ import type * as english from "../en/resident-lines.ts";
 export const jokes: typeof english.jokes = {
   garden: "llevas una semana regando esa piedra. gracias",
   roundness: "cuidado con la cuesta. la última vez rodaste",
-  cake: "tu pastel ya está en mi colección. con los granitos",
+  cake: "tu pastel ya está en mi colección. sección granito",
   hands: "hasta una piedra le ganaría a tu papel",
   skimming: "en el agua rebotarías dos veces, como mucho",
   moss: "no te muevas. el musgo te quedaría bien",

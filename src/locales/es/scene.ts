@@ -33,7 +33,7 @@ export const scene: typeof english.scene = {
   nextTease: (minutes) => `otra broma en ${minutes} min`,
   replySent: "Enviado",
   earlier: "hace un momento",
-  trendExplanation: "Ese gorro es una moda. Los naras se copian.",
+  trendExplanation: "Ese gorro está de moda. Los naras se copian.",
   hill: "En la colina",
   onHill: (name) => `${name}, en la colina`,
   sentences: {
@@ -52,7 +52,7 @@ export const scene: typeof english.scene = {
     postcardTravels: "tu postal va de mano en mano…",
     postcardHome: (stamps) =>
       `tu postal ha vuelto, con ${stamps === 1 ? "un sello" : `${countInWords(stamps)} sellos`}`,
-    postcardCarried: (writer) => `haces circular ${postcardOf(writer)}`,
+    postcardCarried: (writer) => `llevas ${postcardOf(writer)}`,
     postcardNamesMe: (writer) => `${postcardOf(writer)} te menciona`,
     "note-kept": (actor, target) =>
       `${says(actor, "guarda")} bien ${target === null ? "tu nota" : `la nota de ${target}`}`,
@@ -94,7 +94,7 @@ export const scene: typeof english.scene = {
     teased: {
       calm: [
         "ajá.",
-        "es justo.",
+        "me lo merezco.",
         "anotado.",
         "¿eso fue una piedrita?",
         "luego me ofendo.",
@@ -140,14 +140,14 @@ export const scene: typeof english.scene = {
         "¡yuju!",
         "¡¡aquí!!",
         "¡mira, sin manos!",
-        "¡adivina quién!",
+        "¿quién soy?",
         "¡saluda! ¡saluda!",
         "¡¡yo otra vez!!",
       ],
     },
     wavedAt: {
       calm: [
-        "hola, tú.",
+        "anda, hola.",
         "igualmente.",
         "date por saludado.",
         "visto.",
@@ -156,7 +156,7 @@ export const scene: typeof english.scene = {
       ],
       shy: ["…¿a mí?", "…ah. hola", "*saludito*", "…¿era para mí?", "*se sonroja*", "…qué amable"],
       proud: [
-        "sin autógrafos.",
+        "hoy no firmo.",
         "ah, un fan.",
         "yo saludé primero.",
         "aceptable.",
@@ -195,7 +195,7 @@ export const scene: typeof english.scene = {
       calm: ["ahí estás.", "ah. tú.", "te guardé el sitio."],
       shy: ["…¡ah! hola", "…no te esperaba", "…ay, qué bien"],
       proud: ["ya puedes admirarme.", "me extrañaste.", "casi ni lo noté."],
-      lively: ["¡tú! ¡eres tú!", "¡¡volviste!!", "¡hola! ¡adivina qué!"],
+      lively: ["¡tú! ¡eres tú!", "¡¡volviste!!", "¡hola! ¿a que no sabes?"],
     },
     parting: {
       calm: ["chau.", "por hoy ya está bien."],

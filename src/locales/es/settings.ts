@@ -84,7 +84,7 @@ export const backup: typeof english.backup = {
   brokenBond: "Antes se llamaba de otra forma, así que puede que no lo reconozcan.",
   same: "Ya estás usando este nara, así que no hay nada que restaurar.",
   replaces: (name) =>
-    `Sustituirá a ${name}. Tienes un día para deshacerlo, aunque perderá sus recuerdos. Después necesitarás su copia de seguridad.`,
+    `Reemplazará a ${name}. Tienes un día para deshacerlo, aunque perderá sus recuerdos. Después necesitarás su copia de seguridad.`,
   onlySoul: "La copia no incluye tus amigos, cartas, nota ni álbum, porque no se pudieron leer.",
   friendsStay:
     "Tus amigos, cartas, nota y álbum se quedan con tu nara actual. Guarda una copia para no perderlos.",

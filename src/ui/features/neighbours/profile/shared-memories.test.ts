@@ -11,7 +11,7 @@ const stranger = { sinceMs: 0, teases: { byMe: 0, ofMe: 0 }, postcardsPassedOn: 
 
 test("the character of a nara is one sentence", () => {
   expect(texts.character({ agreeableness: 25, sociability: 25, chill: 70 })).toBe(
-    "It is stubborn, shy and calm.",
+    "It's stubborn, shy and calm.",
   );
   expect(spanish.character({ agreeableness: 25, sociability: 25, chill: 25 })).toBe(
     "Es terco, tímido e inquieto.",
@@ -27,11 +27,11 @@ test("two naras remember only what they did together", () => {
     opinionOfMe: 2.5,
   };
   expect(sharedMemories(texts, "ann", friend, [], nowMs)).toEqual([
-    "Your nara has known it for at least 3 days.",
-    "It has teased your nara 3 times.",
-    "Your nara has teased it once.",
-    "It has passed on one of your postcards.",
-    "It probably likes your nara a lot.",
+    "You've known each other for at least 3 days.",
+    "It's teased you 3 times.",
+    "You've teased it once.",
+    "It's passed on one of your postcards.",
+    "It seems very fond of you.",
   ]);
 });
 
@@ -48,8 +48,8 @@ test("games and postcards in the album count, although the nara has forgotten th
     postcardSouvenir(card, view),
   ];
   expect(sharedMemories(texts, "ann", stranger, album, nowMs)).toEqual([
-    "Your nara has known it for at least 2 h.",
-    "Games that you began: your nara won 1, it won 1, 0 drawn.",
-    "It has passed on one of your postcards.",
+    "You've known each other for at least 2 h.",
+    "Games: you've won 1, lost 1 and drawn 0.",
+    "It's passed on one of your postcards.",
   ]);
 });

@@ -101,7 +101,7 @@ const told = (one: Souvenir) => [
 
 test("a stamp with which the person has answered is kept with the words of the postcard", () => {
   expect(stampsOf([], ["", "🌙"]).map(told)).toEqual([
-    ["Stamp for crow", "crow wrote: “rain”\nYou answered with 🌙"],
+    ["Stamp for crow", "crow wrote: “rain”\nYou replied with 🌙"],
   ]);
 });
 
@@ -109,6 +109,6 @@ test("one answer to a postcard is kept of each nara that has signed it, and none
   const stamps = stampsOf([answerOf("bob", 2), answerOf("bob", 3), answerOf("stranger", 4)]);
   expect(new Set(stamps.map(({ id }) => id)).size).toBe(1);
   expect(stamps.slice(-1).map(told)).toEqual([
-    ["Stamp from bob", "bob answered your postcard with 🌸"],
+    ["Stamp from bob", "bob replied to your postcard with 🌸"],
   ]);
 });
