@@ -31,6 +31,7 @@ import { createSimulatedCrypto } from "../src/nara/testing/simulated-crypto.ts";
 import { startDailyLife } from "../src/server/residents/daily-life.ts";
 import { createTroupe } from "../src/server/residents/troupe.ts";
 import { createWelcome } from "../src/server/residents/welcome.ts";
+import { browserHost } from "../tests/support/lively-village.ts";
 import { createNetwork, type Network, seedOf } from "../tests/support/network.ts";
 import type { BenchOptions } from "./options.ts";
 import { printMeasurement } from "./report.ts";
@@ -196,6 +197,7 @@ async function startVillage(residents: number) {
     const nara = network.join(`visiting-nara-${pages}`, {
       ...{ meshIp: `100.64.1.${pages}`, guides, isNewborn, memory: memoryProfile(memory) },
       checkpointSchedule: "when-asked",
+      host: browserHost,
       plaza: {
         ...broker.plaza,
         connect: (attempt) =>

@@ -136,7 +136,7 @@ function statusOf(nara: LightNara): NaraStatus {
   return {
     ...zeroStatus,
     ...{ id: me.id, publicKey: me.publicKey, personality: me.personality, version: "0.2.0" },
-    ...{ licensePlate: "🍧", flair: "🔮🌸👶", aura: auraOf({ ...me, uptimeS }) },
+    ...{ licensePlate: "🍧", flair: "🔮🌸👶🪟", aura: auraOf({ ...me, uptimeS }) },
     ...{ meshEnabled: true, meshIp: mesh.address(), transportMode: "hybrid" },
     ...{ memoryMode: mode, memoryBudgetMb: budgetMb, memoryMaxEvents: maxEvents },
     hostStats: { ...zeroStatus.hostStats, uptimeS },

@@ -261,7 +261,14 @@ export function createNara(parts: NaraParts): Nara {
 
   ledger.onAdd(({ event }) => feed.remembered(event));
   ledger.onForget(feed.memoryChanged);
-  mesh.onChange(feed.meshChanged);
+  let guides = mesh.guides();
+  mesh.onChange(() => {
+    feed.meshChanged();
+    if (mesh.guides() === guides) return;
+    // The list of guides assigns the characters, and a restarted server may have new residents.
+    for (const { name } of [...guides, ...mesh.guides()]) feed.neighbourChanged(name);
+    guides = mesh.guides();
+  });
   const joinOrLeavePlaza = (): void => runtime.setPlazaEnabled(transport.mode() !== "gossip");
   joinOrLeavePlaza();
   transport.onChange(() => {

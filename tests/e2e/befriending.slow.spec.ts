@@ -52,7 +52,7 @@ test("a newcomer accepts a link, and the two play a game", async ({ browser }) =
   await button(ana, "Wave at Ben").click();
   await expect(ana.getByRole("region", { name: "You two" })).toContainText("Waves: 1 sent");
   expect(await complaintsOf(ana)).toEqual([]);
-  await ana.getByRole("link", { name: "Play a game" }).click();
+  await ana.getByRole("link", { name: "Play", exact: true }).click();
   await button(ana, "Rock").click();
   await expect(ana.getByText("Ben's turn.")).toBeVisible();
 

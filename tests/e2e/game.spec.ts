@@ -17,7 +17,7 @@ test("a page plays rock-paper-scissors with a resident, by keyboard alone", asyn
   await visitAfterBirth(page, server.url);
   await expect(neighbours(page)).toHaveCount(1, { timeout: 60_000 });
   await neighbours(page).getByRole("link").press("Enter");
-  await page.getByRole("link", { name: "Play a game" }).press("Enter");
+  await page.getByRole("link", { name: "Play", exact: true }).press("Enter");
   const game = page.getByRole("dialog", { name: /^Game with/ });
 
   const told = /Your paper wraps .*rock|scissors cut your paper|You both chose paper/;

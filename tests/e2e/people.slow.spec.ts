@@ -41,7 +41,7 @@ test("people come before residents, by their nicknames", async ({ browser }) => 
   await expect(person).toHaveText("Mochi", { timeout: 60_000 });
   await expect(ben.getByRole("heading", { level: 2 })).toHaveText(["People", "Residents"]);
   const residents = ben.getByRole("region", { name: "Residents" });
-  await expect(residents).toContainText("Residents are programs");
+  await expect(residents).toContainText("collects stones");
   await expect(residents.getByRole("listitem")).toHaveCount(3);
   await expect(residents.locator(".person")).toHaveCount(0);
   expect(await complaintsOf(ben)).toEqual([]);

@@ -1,7 +1,8 @@
 /** What the page's port, the plaza and the residents do only after real seconds. */
 import { readFileSync } from "node:fs";
-import { test } from "vitest";
+import { test, vi } from "vitest";
 import { startTestBroker } from "../../src/adapters/plaza/test-broker.ts";
+import { browserBadge } from "../../src/nara/identity/flair.ts";
 import { writeTestCertificate } from "./support/certificate.ts";
 import {
   apiPortsOf,
@@ -138,13 +139,14 @@ test.concurrent("a village says chau for a reader who has disappeared, but not f
   expect(watcher.texts()).toHaveLength(1);
 });
 
-/** Greets the residents as a new nara, and follows what they do. */
+/** Greets the residents as a new browser nara, and follows what they do. */
 async function visit(home: StartedServer) {
   const carol = await joinPlaza(home, "carol", { at: "tcp", filter: "nara/plaza/hey_there" });
   await carol.subscribe("nara/plaza/social");
   for (const resident of residentsOf(home)) await carol.hear("hey-there", resident);
   const streams = await Promise.all(apiPortsOf(home).map((port) => watch({ port }, "/events")));
   carol.publish("nara/plaza/hey_there", signerNamed("carol").heyThere(nowNs()));
+  carol.publish("nara/newspaper/carol", signerNamed("carol").newspaper("", 0, "", browserBadge));
   const events = () => streams.flatMap((stream) => stream.text().split("\n"));
   const isOfResidents = (line: string) =>
     residentsOf(home).filter((name) => line.includes(name)).length > 1;
@@ -154,12 +156,16 @@ async function visit(home: StartedServer) {
   };
 }
 
-test.concurrent("residents welcome a newcomer unless they are quiet, and wave at each other unless they are calm", async ({
-  expect,
-}) => {
+test.concurrent("residents welcome a newcomer unless they are quiet, and wave at each other unless they are calm", {
+  timeout: 200_000,
+}, async ({ expect }) => {
   const [atLively, atCalm, atQuiet] = await Promise.all([visit(lively), visit(calm), visit(quiet)]);
   await Promise.all([atLively, atCalm].map((carol) => carol.hear('"tease"', '"target":"carol"')));
-  await eventually(() => expect(atLively.wavesOfResidents()).not.toEqual([]));
+  // It is the second turn after the first minute.
+  await vi.waitFor(() => expect(atLively.wavesOfResidents()).not.toEqual([]), {
+    timeout: 160_000,
+    interval: 1000,
+  });
   expect(atCalm.wavesOfResidents()).toEqual([]);
   expect(atQuiet.texts().join()).not.toContain('"target":"carol"');
 });

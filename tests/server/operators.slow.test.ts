@@ -2,11 +2,19 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, type TestContext, test, vi } from "vitest";
+import { WebSocket } from "ws";
+import { createSystemClock } from "../../src/adapters/clock.ts";
+import { createSystemRandom } from "../../src/adapters/random.ts";
+import { connectToServer, socketUrl } from "../../src/adapters/server-connection.ts";
 import { createNara } from "../../src/index.ts";
 import { heyThereTopic } from "../../src/nara/events/hey-there.ts";
 import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { mintIdentity } from "../../src/nara/identity/identity.ts";
+import { createNara as createAnyNara } from "../../src/nara/nara.ts";
 import { findProgram } from "../e2e/support/mosquitto.ts";
 import { startProgram } from "../e2e/support/program.ts";
+import { browserHost } from "../support/lively-village.ts";
+import { realCrypto } from "../support/network.ts";
 import {
   eventually,
   filesIn,
@@ -37,6 +45,26 @@ async function relayFor({ onTestFinished }: TestContext, line: string, more: Sta
 
 async function naraAt({ onTestFinished }: TestContext, { url }: StartedServer) {
   const nara = await createNara({ server: url });
+  onTestFinished(nara.stop);
+  nara.start();
+  return nara;
+}
+
+/** Residents entertain only browser naras, and the library does not create those. */
+async function browserNaraAt({ onTestFinished }: TestContext, { url }: StartedServer) {
+  const [clock, random] = [createSystemClock(), createSystemRandom()];
+  const identity = mintIdentity(random.bytes(32));
+  const connection = connectToServer({
+    identity,
+    keyPair: realCrypto.keyPair(identity.soul.seed),
+    plazaUrl: socketUrl("mqtt", url),
+    relayUrl: socketUrl("tunnel", url),
+    WebSocket: WebSocket as unknown as typeof globalThis.WebSocket,
+    clock,
+    random,
+  });
+  const ports = { clock, random, crypto: realCrypto, log: () => {}, ...connection };
+  const nara = createAnyNara({ identity, host: browserHost, ports });
   onTestFinished(nara.stop);
   nara.start();
   return nara;
@@ -171,9 +199,9 @@ test.concurrent("on a joined plaza, residents welcome their own visitor and leav
       expect(await newsOf(server, name)).toMatchObject({ isOnline: true }),
     );
   // The stranger comes first, so its welcome would be over before that of the visitor.
-  const stranger = await naraAt(context, elsewhere.server);
+  const stranger = await browserNaraAt(context, elsewhere.server);
   await eventually(async () => expect(await newsOf(server, stranger.name)).not.toBeNull());
-  const visitor = await naraAt(context, server);
+  const visitor = await browserNaraAt(context, server);
 
   const doneTo = (name: string): string[] =>
     readFileSync(dump, "utf8")

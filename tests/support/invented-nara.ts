@@ -36,7 +36,7 @@ export interface InventedNara {
   observation(fields: Partial<ObservationPayload>, nowNs: bigint): SyncEvent;
   howdyTo(name: string, neighbours?: Howdy["neighbours"]): Uint8Array;
   /** @param id the id that it claims */
-  newspaper(id?: string, uptimeS?: number, transportMode?: string): Uint8Array;
+  newspaper(id?: string, uptimeS?: number, transportMode?: string, flair?: string): Uint8Array;
   /** Proposes a checkpoint about itself: it is a minute old, and has restarted a thousand times. */
   proposal(id: string, nowNs: bigint): Uint8Array;
 }
@@ -73,9 +73,9 @@ export function inventedNara(
       const signature = encodeBase64(keyPair.sign(utf8(howdyText(unsigned))));
       return utf8(encodeHowdy({ ...unsigned, signature }));
     },
-    newspaper(id = "", uptimeS = 0, transportMode = "") {
+    newspaper(id = "", uptimeS = 0, transportMode = "", flair = myStatus.flair) {
       const hostStats = { ...myStatus.hostStats, uptimeS };
-      const statusText = newspaperStatusText({ ...myStatus, id, hostStats, transportMode });
+      const statusText = newspaperStatusText({ ...myStatus, id, hostStats, transportMode, flair });
       const signature = encodeBase64(keyPair.sign(utf8(statusText)));
       return utf8(encodeNewspaper({ from: name, statusText, signature }));
     },

@@ -25,7 +25,8 @@ interface LivelyVillageOptions extends Partial<Pick<TroupeDeps, "isQuiet" | "use
   readonly residentCount?: number;
 }
 
-const browser = { ...unknownHost, badges: { ...unknownHost.badges, browser: true } };
+/** The host of a nara that residents entertain. */
+export const browserHost = { ...unknownHost, badges: { ...unknownHost.badges, browser: true } };
 
 export async function openLivelyVillage(options: LivelyVillageOptions = {}) {
   const { residentCount = 3, ...deps } = options;
@@ -82,7 +83,7 @@ export async function openLivelyVillage(options: LivelyVillageOptions = {}) {
     actions,
     /** Starts a nara that does not live in a browser. */
     join,
-    openPage: (name: string): Nara => join(name, { host: browser }),
+    openPage: (name: string): Nara => join(name, { host: browserHost }),
     stopDailyLife,
     stopWelcome: welcome.stop,
   };

@@ -55,7 +55,7 @@ export const profile = {
   wave: <Part>(name: string, hidden: (words: string) => Part) => ["Wave", hidden(` at ${name}`)],
   tease: <Part>(name: string, hidden: (words: string) => Part) => ["Tease", hidden(` ${name}`)],
   teaseAgainIn: (minutes: number) => `again in ${minutes} min`,
-  play: "Play a game",
+  play: "Play",
   livedHere: (ms: number) => `has lived here for ${common.age(ms)}`,
   youTwo: "You two",
   knownFor: (ms: number) => `You've known each other for at least ${common.age(ms)}.`,

@@ -150,7 +150,7 @@ export const stories: Readonly<Record<CharacterId, readonly [Chapter, Chapter, C
     {
       present: "The other sock",
       teaser: "It feels familiar.",
-      note: "Under Rule 9, whoever holds a label has claimed the item. I only noticed after I gave you mine, {}. Well, shortly before. Here's the other sock. Things should be with who they belong to.",
+      note: "Under Rule 9, whoever holds a label has claimed the item. I only noticed after I gave you mine, {}. Well, shortly before. Here's the other sock. Things are better in pairs.",
     },
   ],
 };

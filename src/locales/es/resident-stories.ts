@@ -141,7 +141,7 @@ export const stories: typeof english.stories = {
     {
       present: "El otro calcetín",
       teaser: "Te suena de algo.",
-      note: "Según el artículo 9, quien tiene la etiqueta ha reclamado el objeto. Me di cuenta después de darte la mía, {}. Bueno, un poco antes. Aquí va el otro calcetín. Cada cosa debe estar con los suyos.",
+      note: "Según el artículo 9, quien tiene la etiqueta ha reclamado el objeto. Me di cuenta después de darte la mía, {}. Bueno, un poco antes. Aquí va el otro calcetín. Las cosas, mejor de dos en dos.",
     },
   ],
 };

@@ -322,7 +322,7 @@ export const optionTable = {
   },
   "read-only": { help: "residents send nothing, so pages do not see them", schema: onOrOff },
   "calm-residents": {
-    help: "residents welcome a visitor, but do not go on to wave, tease, play and write",
+    help: "residents welcome a visitor, but do not go on to wave, tease and write",
     schema: onOrOff,
   },
   "quiet-hours": {

@@ -20,10 +20,10 @@ export interface Welcomer {
 }
 
 type WelcomeAction = "tease" | "postcard" | "wave" | "banter";
-type Greeting = "welcome" | "welcomeBack";
+type WelcomeKind = "welcome" | "welcomeBack";
 
 /** Times are after the arrival. A newcomer's page shows its birth first, so its script begins later. */
-const scripts: Readonly<Record<Greeting, readonly (readonly [ms: number, WelcomeAction])[]>> = {
+const scripts: Readonly<Record<WelcomeKind, readonly (readonly [ms: number, WelcomeAction])[]>> = {
   welcome: [
     [11_000, "tease"],
     [18_000, "postcard"],
@@ -58,7 +58,7 @@ export function createWelcome(troupe: Troupe): Welcomer {
   const timers = new Set<Cancel>();
   const isWithinRate = createRateLimit(clock, Object.keys(perMinute).length);
 
-  const welcome = (visitor: string, occasion: Greeting): void => {
+  const welcome = (visitor: string, occasion: WelcomeKind): void => {
     const greeters = new Set<Entertainer>();
     /** The residents take turns, as long as there are enough of them. */
     const nextGreeter = (): Entertainer | undefined => {

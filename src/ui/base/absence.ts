@@ -33,7 +33,7 @@ export const watchHiddenTime = (
 
 /**
  * A nara in a hidden page stays online, so residents cannot know when its owner is back. It tells one
- * of them with a wave as soon as it can, and they welcome it (docs/explanation/living-scene.md).
+ * of them with a wave as soon as it can, and they welcome it (docs/explanation/residents.md).
  */
 export const waveOnReturn = (
   { view, ask }: Pick<NaraClient, "view" | "ask">,

@@ -75,3 +75,11 @@ test("a joiner is spelling in a Persian nickname, and makes no second nickname",
   expect(withShownNames([ali]).get(ali.name)?.shown).not.toContain(ali.name);
   expect(withShownNames([ali, twin]).get(ali.name)?.shown).toContain(ali.name);
 });
+
+test("a character keeps its name, and a user who takes it is shown with the real one", () => {
+  const names = withShownNames([
+    { name: "calm-owl-001", nickname: "Pim", kind: "resident", character: "pim" },
+    { name: "eve", nickname: "pim", kind: "person" },
+  ]);
+  expect([...names.values()].map(({ shown }) => shown)).toEqual(["Pim", "pim (eve)"]);
+});

@@ -1,6 +1,6 @@
 /**
- * Loads the residents' jokes and postcards when the nara has met a resident, which is some seconds
- * before the first of them speaks (docs/explanation/residents.md).
+ * Loads the residents' jokes and postcards when the nara has met a neighbour, which is some seconds
+ * before the first resident speaks (docs/explanation/residents.md).
  */
 import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
 import type { Catalogue } from "../../locales/catalogue.ts";

@@ -1,6 +1,6 @@
 /**
  * Friends are always among the neighbours, also if my nara has forgotten them or they live in another village.
- * Muted naras have no nickname.
+ * Muted naras have no nickname, except the name of a character.
  */
 import type { FriendsView, FriendView, NeighbourView } from "../../nara/view/view.ts";
 import { isCharacterKnown } from "./known-looks.ts";
@@ -59,5 +59,7 @@ export const withoutMutedNicknames = (
   { muted }: Pick<FriendsView, "muted">,
 ): readonly NeighbourView[] =>
   neighbours.map((one) =>
-    muted.some(({ key }) => key === one.publicKey) ? { ...one, nickname: "" } : one,
+    one.character === undefined && muted.some(({ key }) => key === one.publicKey)
+      ? { ...one, nickname: "" }
+      : one,
   );

@@ -45,6 +45,10 @@ const oval = (x: number, y: number, rx: number, ry = rx): string =>
 const sparkle = (x: number, y: number): Stroke =>
   patch("#f5b82e", `M${x} ${y - 4}q.6 3.4 4 4q-3.4.6-4 4q-.6-3.4-4-4q3.4-.6 4-4z`);
 
+/** One row of a pine cone. */
+const scales = (colour: string, y: number, xs: readonly number[]): Drawing =>
+  xs.map((x) => shape(colour, `M${x - 5.5} ${y + 2}q5.5-4 11 0q1 7-5.5 11q-6.5-4-5.5-11z`));
+
 /** @param side 1 if the toe points to the right, -1 if to the left */
 const sock = (side: 1 | -1): Drawing => {
   const x = (offset: number): number => 32 + side * offset;
@@ -86,19 +90,17 @@ const drawings: Readonly<Record<CharacterId, readonly [Drawing, Drawing, Drawing
       ...rod(wood, "M32 30v21q0 6-5 6t-5-5", 2.2),
       line("M32 10V5"),
       shape(red, "M6 33q2-22 26-23q24 1 26 23q-6-6-13 0q-6-6-13 0q-7-6-13 0q-7-6-13 0z"),
-      shape(white, "M32 10q-12 6-13 23q6-6 13 0q7-6 13 0q-1-17-13-23z"),
-      shape(red, "M32 10v23q7-6 13 0q-1-17-13-23z"),
+      shape(white, "M32 10q-12 6-13 23q6-6 13 0z"),
       shape(white, "M32 10q24 1 26 23q-6-6-13 0q-1-17-13-23z"),
     ],
     [
       ...rod(bark, "M32 14q0-5 4-8", 2),
-      shape(bark, oval(32, 50, 7, 8)),
-      shape(wood, oval(26, 43, 7) + oval(38, 43, 7)),
-      shape(bark, oval(21, 33, 7) + oval(43, 33, 7)),
-      shape(bark, oval(32, 36, 7)),
-      shape(wood, oval(19, 24, 5, 6) + oval(45, 24, 5, 6)),
-      shape(wood, oval(26, 26, 6.5) + oval(39, 26, 6.5)),
-      shape(bark, "M19 20q3-8 13-8t13 8q-4 4-8 1q-5 5-10 0q-4 3-8-1z"),
+      ...scales(bark, 48, [32]),
+      ...scales(wood, 41, [27, 37]),
+      ...scales(bark, 33, [22, 42, 32]),
+      ...scales(wood, 25, [18, 46, 27, 37]),
+      ...scales(bark, 17, [22, 42, 32]),
+      ...scales(wood, 11, [27, 37]),
     ],
     [
       shape(glass, "M21 14h22q7 4 7 11v26q0 7-7 7H21q-7 0-7-7V25q0-7 7-11z"),

@@ -34,7 +34,8 @@ export const Door = (props: WithStories) => {
   let note: HTMLElement | undefined;
   const show = (present: Present): void => {
     setOpened(present);
-    note?.focus();
+    note?.focus({ preventScroll: true });
+    note?.scrollIntoView({ block: "nearest" });
   };
   const dismiss = (): void => {
     note?.closest("main")?.focus({ preventScroll: true });

@@ -119,7 +119,7 @@ export const Profile = (props: { readonly subject: string }) => {
           {(one) => (
             <>
               <Creature looks={one()} asleep={!isAwake()} />
-              <Show when={isCharacterKnown(one())}>
+              <Show when={isCharacterKnown(one()) && !neighbour()?.character}>
                 <p class="character">{texts.character(one().personality)}</p>
               </Show>
             </>

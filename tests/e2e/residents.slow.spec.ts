@@ -1,0 +1,72 @@
+/** Getting to know the residents (docs/explanation/residents.md). */
+import { expect, test } from "@playwright/test";
+import { postcards } from "../../src/locales/es/resident-lines.ts";
+import { withTarget } from "../../src/nara/events/quips.ts";
+import { complaintsOf } from "./support/axe.ts";
+import { ask, exposeWorkerPort } from "./support/commands.ts";
+import { navigateTo, openView, visit } from "./support/nara-page.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+
+/** Each test has its own, so that it does not carry postcards for the nara of another test. */
+let server: TestServer;
+
+test.beforeEach(async ({ context }) => {
+  server = await startServer("--residents", "3", "--calm-residents");
+  await exposeWorkerPort(context);
+});
+
+test.afterEach(() => server.stop());
+
+test("on the second day Pim leaves a present, which stays on Pim's profile", async ({ page }) => {
+  const storyRequests: string[] = [];
+  page.on("request", (request) => {
+    if (/resident-stories|present-views/.test(request.url())) storyRequests.push(request.url());
+  });
+  await visit(page, server.url);
+  await ask(page, "setPreferences", [{ nickname: "Ana" }]);
+  await navigateTo(page, "Neighbours");
+  const residents = page.getByRole("region", { name: "Residents" });
+  await expect(residents).toContainText("collects stones", { timeout: 30_000 });
+  expect(storyRequests).toEqual([]);
+  const pim = residents.getByRole("link", { name: "Pim" });
+  const profile = page.getByRole("dialog", { name: "Pim" });
+  await pim.click();
+  await expect(profile).toContainText("You've met on 1 day.");
+  await page.keyboard.press("Escape");
+
+  await navigateTo(page, "Home");
+  await page.clock.setFixedTime(Date.now() + 86_400_000);
+  await expect(page.getByText("Pim left something at your door")).toBeVisible();
+  expect(await complaintsOf(page)).toEqual([]);
+  await page.getByRole("button", { name: "Open", exact: true }).click();
+  const present = page.getByRole("region", { name: "From Pim" });
+  await expect(present).toBeFocused();
+  await expect(present).toContainText("Ana, this is my second-best stone.");
+  expect(await complaintsOf(page)).toEqual([]);
+  await present.getByRole("button", { name: "Thanks, Pim" }).click();
+  await expect(page.getByText("left something at your door")).toBeHidden();
+
+  await navigateTo(page, "Neighbours");
+  await pim.click();
+  await expect(profile).toContainText("You two are on nodding terms");
+  await expect(profile.getByRole("region", { name: "From Pim" })).toContainText("second-best");
+  expect(await complaintsOf(page)).toEqual([]);
+});
+
+test.describe("in Spanish", () => {
+  test.use({ locale: "es" });
+
+  test("the welcome postcard is translated, and follows the user's name", async ({ page }) => {
+    await visit(page, server.url);
+    await openView(page, "/post");
+    const greetings = Object.values(postcards).flatMap(({ welcome }) => welcome);
+    for (const nickname of ["Ana", "Bea"]) {
+      await ask(page, "setPreferences", [{ nickname }]);
+      const showsGreeting = async () => {
+        const text = (await page.locator("main").textContent()) ?? "";
+        return greetings.some((greeting) => text.includes(withTarget(greeting, nickname)));
+      };
+      await expect.poll(showsGreeting, { timeout: 45_000 }).toBe(true);
+    }
+  });
+});
