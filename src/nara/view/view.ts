@@ -46,7 +46,7 @@ export type {
   PostOfficeState,
 } from "../services/friends/friends-view.ts";
 export type { ZineCounts } from "../services/gossip/zine-counts.ts";
-export type { CloutCause, OwnCloutView } from "../services/own-clout/own-clout-view.ts";
+export type { OwnCloutView } from "../services/own-clout/own-clout-view.ts";
 export type {
   CarriedPostcard,
   PostcardHome,

@@ -1,11 +1,15 @@
 /**
  * Short notices beside the navigation bar.
- * This component also starts to notice absences, to report visits and to store souvenirs.
+ * This component also starts the page's background work, because it is built after the first screen.
  */
+import { createMemo } from "solid-js";
 import { watchHiddenTime, waveOnReturn } from "../base/absence.ts";
+import { dayOf } from "../base/calendar-day.ts";
+import { followNotifications } from "../base/notifications.ts";
 import { usePage } from "../base/page-context.ts";
 import { reportVisits } from "../features/dreams/visits.ts";
 import { keepSouvenirs } from "../features/post/album/keep-souvenirs.ts";
+import { recordMeetings } from "../features/residents/residents.tsx";
 import { StorageNotice } from "../features/settings/storage-notice.tsx";
 import { UpdateNotice } from "./update-notice.tsx";
 
@@ -16,6 +20,8 @@ export const Announcements = () => {
   waveOnReturn(client, absence);
   keepSouvenirs(client);
   reportVisits();
+  followNotifications();
+  recordMeetings(createMemo(() => dayOf(page.now())));
   return (
     <>
       <StorageNotice />

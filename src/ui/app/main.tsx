@@ -14,6 +14,8 @@ const address = withDecodedHash(location.href);
 if (address !== location.href) history.replaceState(history.state, "", address);
 
 void translateDocument(window, preferredLanguage(window)).then(async (catalogue) => {
+  // Evaluating the scripts and starting the page would be one long task on a slow phone.
+  await new Promise((resolve) => setTimeout(resolve));
   const root = document.getElementById("page");
   if (root === null) return;
   const { language } = catalogue;

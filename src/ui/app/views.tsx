@@ -18,17 +18,14 @@ import {
   type PageName,
   type ViewName,
 } from "../../shared/addresses.ts";
-import { dayOf } from "../base/calendar-day.ts";
 import { useNameOf } from "../base/friend-names.ts";
 import { basePath, isBehindHash, Link, putPageBelowSheet, useView } from "../base/navigation.tsx";
-import { followNotifications } from "../base/notifications.ts";
 import { usePage, useTexts } from "../base/page-context.ts";
 import { Dialog } from "../components/dialog.tsx";
 import { InTurn } from "../components/in-turn.tsx";
 import { Part } from "../components/part.tsx";
 import { AuraSheet } from "../features/home/aura.tsx";
 import { Home } from "../features/home/home.tsx";
-import { recordMeetings } from "../features/residents/residents.tsx";
 import { Announcements } from "./announcements.tsx";
 import { loadLater, preloadViews } from "./load-later.tsx";
 import { NavigationBar } from "./navigation-bar.tsx";
@@ -103,7 +100,7 @@ const routes: RouteDefinition[] = Object.entries(sheets).map(([name, Sheet]) => 
 
 /** The page stays as it is while a sheet lies over it. */
 const PageWithSheet = (props: RouteSectionProps) => {
-  const { client, names, now, startQueue } = usePage();
+  const { client, names, startQueue } = usePage();
   const texts = useTexts("firstScreen");
   const titles = useTexts("titles");
   const view = useView();
@@ -119,8 +116,6 @@ const PageWithSheet = (props: RouteSectionProps) => {
     document.title = `${name === "home" ? shown : titles.views[name](shown)} · nara`;
   });
   onMount(() => window.setTimeout(() => startQueue.add("rest", preloadViews), preloadDelayMs));
-  followNotifications();
-  recordMeetings(createMemo(() => dayOf(now())));
   let content!: HTMLElement;
   return (
     <>

@@ -4,7 +4,7 @@ import type { SyncEvent } from "../../events/sync-event.ts";
 
 /** `news` stands for events of other kinds, and for old ones that the nara has only just received. */
 const cloutCauses = ["postcard", "tease", "kept-note", "news"] as const;
-export type CloutCause = (typeof cloutCauses)[number];
+type CloutCause = (typeof cloutCauses)[number];
 
 const cloutGain = v.object({
   /** Always positive. */
