@@ -40,6 +40,9 @@ export const repeatableImports = (): Plugin => ({
     handler(_options, bundle) {
       for (const file of Object.values(bundle)) {
         if (file.type !== "chunk") continue;
+        // The frame of a village loads the shared chunk too, and would then run the main page.
+        if (file.name === "shared" && file.imports.length > 0)
+          this.error(`A module in the shared chunk imports one from ${file.imports.join(", ")}.`);
         const code = file.code.replace(/\bimport\((?=["`]\.\/)/g, "importAgain(");
         if (code !== file.code) file.code = code + importAgain;
       }

@@ -1,4 +1,4 @@
-/** Saves content as a file in the person's downloads. */
+/** Saves content as a file in the user's downloads. */
 export const downloadFile = (name: string, content: Blob): void => {
   const address = URL.createObjectURL(content);
   const link = document.createElement("a");
@@ -7,3 +7,14 @@ export const downloadFile = (name: string, content: Blob): void => {
   link.click();
   setTimeout(() => URL.revokeObjectURL(address), 10_000);
 };
+
+/** Opens the share sheet with a PNG file, or downloads it where the browser cannot share files. */
+export async function shareImage(canvas: HTMLCanvasElement, fileName: string): Promise<void> {
+  const content = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve));
+  if (content === null) return;
+  const file = new File([content], fileName, { type: content.type });
+  if (navigator.canShare?.({ files: [file] })) {
+    // It rejects if the user cancels.
+    await navigator.share({ files: [file] }).catch(() => {});
+  } else downloadFile(file.name, file);
+}

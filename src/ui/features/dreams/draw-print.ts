@@ -1,5 +1,5 @@
 /** Draws a dream with its caption on white paper, for sharing as an image. */
-import { wrapLines } from "../../components/share-image.ts";
+import { wrapLines } from "../../components/wrap-lines.ts";
 
 interface PrintTexts {
   readonly caption: string;

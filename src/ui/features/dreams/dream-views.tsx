@@ -15,7 +15,7 @@ import { noonOf } from "../../base/calendar-day.ts";
 import { useFriendName } from "../../base/friend-names.ts";
 import { usePage } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
-import { shareImage } from "../../components/share-image.ts";
+import { shareImage } from "../../components/download-file.ts";
 import { drawPrint } from "./draw-print.ts";
 import { drawDream } from "./pictures/draw-dream.ts";
 import "./dreams.css";

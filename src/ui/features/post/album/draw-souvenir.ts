@@ -7,7 +7,7 @@ import { charactersOf, rightToLeft } from "../../../../nara/codec/written-text.t
 import { creatureSvg } from "../../../../shared/creature/drawing.ts";
 import { type TokenName, type Tokens, tokensFromAura } from "../../../../shared/tokens.ts";
 import type { Souvenir } from "../../../base/album.ts";
-import { wrapLines } from "../../../components/share-image.ts";
+import { wrapLines } from "../../../components/wrap-lines.ts";
 import { postmarkName } from "../journey.ts";
 import type { CardWords } from "./souvenir-words.ts";
 

@@ -1,17 +1,4 @@
-/** Helpers for pictures that are drawn on a canvas and then shared. */
 import { charactersOf } from "../../nara/codec/written-text.ts";
-import { downloadFile } from "./download-file.ts";
-
-/** Opens the share sheet with a PNG file, or downloads it where the browser cannot share files. */
-export async function shareImage(canvas: HTMLCanvasElement, fileName: string): Promise<void> {
-  const content = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve));
-  if (content === null) return;
-  const file = new File([content], fileName, { type: content.type });
-  if (navigator.canShare?.({ files: [file] })) {
-    // It rejects if the user cancels.
-    await navigator.share({ files: [file] }).catch(() => {});
-  } else downloadFile(file.name, file);
-}
 
 /** Breaks a text into lines of at most `width` pixels in the context's font. */
 export function wrapLines(
