@@ -3,7 +3,7 @@
 import { expect, type Page, test } from "@playwright/test";
 import { scene as sceneTexts } from "../../src/locales/en/scene.ts";
 import { complaintsOf } from "./support/axe.ts";
-import { visit } from "./support/nara-page.ts";
+import { skipNameQuestion, visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { findSoul, storeSoul } from "./support/souls.ts";
 import { doubleTextSize } from "./support/text-size.ts";
@@ -66,6 +66,7 @@ test("a person who returns sees on the first screen what happened in the meantim
   await page.addInitScript(prepareClock);
   await page.addInitScript(markWhenAbsenceIsWatched);
   await visit(page, server.url);
+  await skipNameQuestion(page);
   // A resident teases every newcomer.
   const tease = page
     .getByRole("list", { name: "Latest events" })

@@ -4,6 +4,7 @@ import { createEffect, Match, Show, Switch } from "solid-js";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import { shortName } from "../../shared/short-name.ts";
 import { applyAura, tintBrowserFrame } from "../base/apply-aura.ts";
+import type { Installer } from "../base/installer.ts";
 import { writeLastLooks } from "../base/last-looks.ts";
 import type { createNaraClient, NaraConnection } from "../base/nara-client.ts";
 import { createPageContext, PageContextProvider, usePage, useTexts } from "../base/page-context.ts";
@@ -21,8 +22,14 @@ const SoulUnreadable = loadLater((views) => views.SoulUnreadable);
 const OnOtherDevice = loadLater((views) => views.OnOtherDevice);
 const AmongReaders = loadLater((views) => views.AmongReaders);
 
-export const App = (props: { readonly host: NaraConnection; readonly catalogue: Catalogue }) => {
-  const context = createPageContext(props.host, props.catalogue);
+interface AppProps {
+  readonly host: NaraConnection;
+  readonly catalogue: Catalogue;
+  readonly installer?: Installer;
+}
+
+export const App = (props: AppProps) => {
+  const context = createPageContext(props.host, props.catalogue, props.installer);
   guardNote(context);
   clearOnSignOut(context);
   createEffect(createTakeOver(context.client, document));

@@ -1,9 +1,10 @@
 /** Entry of the page: connects to the host and renders the page. */
+import { createRoot } from "solid-js";
 import { render } from "solid-js/web";
 import { findInvitationCode, withDecodedHash } from "../../shared/invitation-code.ts";
 import { connectToHost } from "../../worker/connect.ts";
 import { ownWorker } from "../../worker/worker-names.ts";
-import { isInAppBrowser, isIosApp } from "../base/installer.ts";
+import { createInstaller, isInAppBrowser, isIosApp } from "../base/installer.ts";
 import { readLastLooks } from "../base/last-looks.ts";
 import { preferredLanguage, translateDocument } from "../base/page-language.ts";
 import { createPageValues } from "../base/page-values.ts";
@@ -13,9 +14,14 @@ import { App } from "./app.tsx";
 const address = withDecodedHash(location.href);
 if (address !== location.href) history.replaceState(history.state, "", address);
 
+// The browser may offer its install prompt before the page is rendered.
+const installer = createRoot(() => createInstaller(window));
+
+/** Evaluating the scripts, reading the storage and rendering would be one long task on a slow phone. */
+const nextTask = () => new Promise((resolve) => setTimeout(resolve));
+
 void translateDocument(window, preferredLanguage(window)).then(async (catalogue) => {
-  // Evaluating the scripts and starting the page would be one long task on a slow phone.
-  await new Promise((resolve) => setTimeout(resolve));
+  await nextTask();
   const root = document.getElementById("page");
   if (root === null) return;
   const { language } = catalogue;
@@ -26,7 +32,8 @@ void translateDocument(window, preferredLanguage(window)).then(async (catalogue)
     const screen = await import("./in-app-browser.tsx").catch(() => undefined);
     await screen?.suggestRealBrowser(root, language);
   }
+  await nextTask();
   const host = connectToHost(ownWorker, bringsNara, language, findInvitationCode(location.hash));
   root.replaceChildren();
-  render(() => <App host={host} catalogue={catalogue} />, root);
+  render(() => <App host={host} catalogue={catalogue} installer={installer} />, root);
 });

@@ -87,7 +87,11 @@ export type PageFlag =
 
 export const PageContextProvider = createContext<PageContext>();
 
-export const createPageContext = (host: NaraConnection, catalogue: Catalogue): PageContext => {
+export const createPageContext = (
+  host: NaraConnection,
+  catalogue: Catalogue,
+  installer = createInstaller(window),
+): PageContext => {
   const values = createPageValues(window);
   const lastLooks = readLastLooks(values);
   const flags = createPageFlags(values);
@@ -113,7 +117,7 @@ export const createPageContext = (host: NaraConnection, catalogue: Catalogue): P
     reducedMotion: window.matchMedia("(prefers-reduced-motion: reduce)").matches,
     flags,
     values,
-    installer: createInstaller(window),
+    installer,
     absence: createSignal(),
     noteDraft: createSignal(),
     postcardDraft: createSignal(""),

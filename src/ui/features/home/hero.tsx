@@ -26,7 +26,9 @@ export const Hero = (props: {
     <section class="hero" aria-label={texts.yourNara} ref={hero}>
       <button type="button" class="pat" aria-label={texts.pat(shownName())}>
         <span class="figure">
-          <Creature looks={me} mood={newbornMoods[props.birth.step()] ?? props.sleep ?? mood()} />
+          <InTurn isFirst>
+            <Creature looks={me} mood={newbornMoods[props.birth.step()] ?? props.sleep ?? mood()} />
+          </InTurn>
         </span>
       </button>
       <div class="plate">
