@@ -11,12 +11,18 @@ import { decodeBase64, encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
 import type { LifeSummary } from "../../src/nara/life/fold.ts";
+import { zeroStatus } from "../../src/nara/neighbours/status.ts";
 import { type Behaviour, proceed, type StageTools } from "../../src/nara/runtime/behaviour.ts";
 import { createClockSkew } from "../../src/nara/runtime/clock-skew.ts";
 import type { EventBehaviour } from "../../src/nara/runtime/event-behaviour.ts";
 import { createEventReader } from "../../src/nara/runtime/event-reader.ts";
 import { frozen, type Message } from "../../src/nara/runtime/message.ts";
 import { prepare, runReceive } from "../../src/nara/runtime/pipelines.ts";
+import {
+  encodeNewspaper,
+  newspaperStatusText,
+  newspaperTopic,
+} from "../../src/nara/services/presence/newspaper.ts";
 import { createEventGate } from "../../src/nara/trust/gate.ts";
 import { createIntake, type TakenEvent } from "../../src/nara/trust/intake.ts";
 import { createKeyring, type Keyring } from "../../src/nara/trust/keyring.ts";
@@ -136,6 +142,8 @@ export interface EarlierNeighbour {
   readonly name: string;
   readonly publicKey: string;
   readonly life: LifeSummary;
+  /** It has published a newspaper, which shows that it is not a browser nara. */
+  readonly hasToldStatus?: boolean;
 }
 
 /** Long enough to know that a nara with a five minutes old hey_there was silent before it. */
@@ -160,15 +168,27 @@ export async function naraAfterHearing(
   await network.clock.pass({ seconds: earlyS - greetedAgoS });
   if (greeter !== undefined && greeter !== name) network.join(greeter);
   await network.clock.pass({ seconds: greetedAgoS - 2 });
-  for (const { name, publicKey, life } of neighbours) {
+  for (const { name, publicKey, life, hasToldStatus } of neighbours) {
     nara.runtime.keyring.pin(name, "", publicKey);
     nara.runtime.lives.restore(name, life);
+    const person = hasToldStatus ? personNamed(name) : undefined;
+    if (person !== undefined) network.broker.inject(newspaperTopic(name), newspaperOf(person));
   }
   await network.clock.pass({ seconds: 2 });
   network.broker.inject(topic, utf8(wire));
   await network.clock.pass({ ms: 0 });
   expect(network.errors).toEqual([]);
   return { nara, clock: network.clock };
+}
+
+function newspaperOf(person: Person): Uint8Array {
+  const statusText = newspaperStatusText({
+    ...zeroStatus,
+    version: "1",
+    publicKey: person.publicKey,
+  });
+  const signature = encodeBase64(keyPairOf(person).sign(utf8(statusText)));
+  return utf8(encodeNewspaper({ from: person.name, statusText, signature }));
 }
 
 function never(): never {

@@ -272,7 +272,7 @@ async function checkChauIn(vector: HeardCase): Promise<void> {
   const { nara } = await naraAfterHearing(
     listenerName,
     message,
-    record && [{ name, publicKey, life }],
+    record && [{ name, publicKey, life, hasToldStatus: wasOnline && isLive }],
   );
 
   // We ignore an old chau. Unlike the reference, we also remember a nara of which we only have its chau.
@@ -281,8 +281,10 @@ async function checkChauIn(vector: HeardCase): Promise<void> {
     ...{ startTimeS, restarts, lastRestartS },
     online: isLive ? (record ? after.online : "OFFLINE") : record ? online : "",
   });
-  // The vectors have no Status, so the sender may be a browser nara (tests/networks/sleep.test.ts).
-  expect(nara.runtime.ledger.targeting("social", name)).toEqual([]);
+  const goodbyes = nara.runtime.ledger.targeting("social", name);
+  expect(goodbyes.map(({ payload }) => payload.reason)).toEqual(
+    wasOnline && isLive ? ["offline"] : [],
+  );
 }
 
 const isEvidence = ({ tsNs }: SyncEvent): boolean =>
