@@ -59,4 +59,8 @@ test("a newcomer is offered a nap, and sends its dream to a friend", async ({ pa
   await expect(conversation.getByRole("img", { name: title })).toBeVisible();
   await expect(conversation).toContainText(caption);
   await ben.context().close();
+
+  // A resident has written in the first minute.
+  await openView(page, "/album");
+  await expect(page.locator(".postcard-thumbnail")).toHaveText([/Ana/]);
 });

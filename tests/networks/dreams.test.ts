@@ -30,15 +30,15 @@ test("the first day offers one nap, with the neighbours in its dream", async () 
   const ana = await visit("ana", firstDay);
   expect(ana.view().dreams.today.state).toBe("nap");
   expect(ana.view().sync.hasUserData).toBe(false);
-  await done(ana.takeNap(firstDay));
-  await done(ana.takeNap(firstDay));
+  await done(ana.takeNap());
+  await done(ana.takeNap());
   expect(ana.view().dreams).toMatchObject({ count: 1, today: { isNewPlace: true } });
   expect(
     dreamOf(ana)
       ?.companions.map(({ name }) => name)
       .sort(),
   ).toEqual(residents.map(({ name }) => name));
-  await done(ana.dismissDream(firstDay));
+  await done(ana.dismissDream());
   expect(ana.view().dreams).toMatchObject({ count: 1, today: { state: "nothing" } });
 });
 
@@ -53,7 +53,7 @@ test("a day has one dream on all devices, and dismissing it on one is enough", a
 
   const onLaptop = await visit("ana", firstDay + 1, laptop);
   expect(dreamOf(onLaptop)).toEqual(dream);
-  await done(onLaptop.dismissDream(firstDay + 1));
+  await done(onLaptop.dismissDream());
   await close(onLaptop);
   expect((await visit("ana", firstDay + 1)).view().dreams).toMatchObject({
     count: 1,
@@ -97,7 +97,7 @@ test("a stranger's nickname is never stored in a dream", async () => {
   const ana = await visit("ana", firstDay);
   await clock.pass({ minutes: 3 });
   expect(ana.neighbour("mallory")?.status.nickname).toBe("something rude");
-  await done(ana.takeNap(firstDay));
+  await done(ana.takeNap());
   expect(dreamOf(ana)?.companions).toMatchObject([{ name: "mallory" }]);
   expect(await done(ana.exportUserData())).not.toContain("rude");
   await close(ana);
@@ -110,11 +110,11 @@ test("each of 30 daily visits brings something new, and two weeks away lose noth
   const collect = async (day: number): Promise<number> => {
     const ana = await visit("ana", day);
     const { neighbours, dreams } = ana.view();
-    if (dreams.today.state === "nap") await done(ana.takeNap(day));
+    if (dreams.today.state === "nap") await done(ana.takeNap());
     const met = neighbours.flatMap(({ character }) => character ?? []);
     await done(ana.meetResidents(day, met));
     for (const character of met) await done(ana.openPresent(character));
-    await done(ana.dismissDream(day));
+    await done(ana.dismissDream());
 
     const items = [
       ...(await done(ana.listDreams())).map(({ place, caption }) => `${place} ${caption}`),

@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import { unknownHost } from "../../src/nara/identity/host.ts";
 import type { Nara } from "../../src/nara/nara.ts";
+import { maxInvitations } from "../../src/nara/services/friends/limits.ts";
 import { limits } from "../../src/server/base/limits.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
@@ -84,4 +85,13 @@ test("a waiting request does not let its sender leave other mail", async () => {
 test("a name that nobody has cannot be asked", async () => {
   const { open, during } = await anaIsAsleep();
   expect((await during((await open("ben")).askToBeFriends("nobody"))).ok).toBe(false);
+});
+
+test("an unanswered request makes way for a new invitation", async () => {
+  const { open, done, during } = await anaIsAsleep();
+  const ben = await open("ben");
+  await done(ben.askToBeFriends("ana"));
+  for (let count = 0; count < maxInvitations; count++) await done(ben.invite());
+  expect(ben.view().friends.invitations.filter(({ askedKey }) => askedKey)).toEqual([]);
+  expect(await during(ben.invite())).toMatchObject({ ok: false });
 });

@@ -142,9 +142,13 @@ test.each([
 test("a service that teases a browser nara about a comeback sends a random tease", async () => {
   const { clock, open, resident, remarks } = await createVillage("browser");
   await resident.setPreferences({ ...openManners, teasesOthers: false });
-  open();
+  const ana = open();
   await clock.pass({ seconds: 10 });
   const [sent] = await Promise.all([resident.tease("ana", "comeback"), clock.pass({ seconds: 5 })]);
   expect(sent.ok).toBe(true);
+  const teases = ana.view().timeline.filter(({ action }) => action === "tease");
+  expect(teases).toContainEqual(
+    expect.objectContaining({ actor: resident.name, detail: expect.stringMatching(/^joke-/) }),
+  );
   expect(remarks()).toEqual([]);
 });

@@ -1,4 +1,5 @@
 /** What operators rely on, and what takes time: readiness, several brokers, restarts, a class. */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, type TestContext, test, vi } from "vitest";
@@ -9,6 +10,7 @@ import { connectToServer, socketUrl } from "../../src/adapters/server-connection
 import { createNara } from "../../src/index.ts";
 import { heyThereTopic } from "../../src/nara/events/hey-there.ts";
 import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { teaseTopics } from "../../src/nara/events/tease-topics.ts";
 import { mintIdentity } from "../../src/nara/identity/identity.ts";
 import { createNara as createAnyNara } from "../../src/nara/nara.ts";
 import { findProgram } from "../e2e/support/mosquitto.ts";
@@ -217,7 +219,9 @@ test.concurrent("on a joined plaza, residents welcome their own visitor and leav
   await vi.waitFor(
     () => {
       process.kill(server.pid, "SIGUSR2");
-      expect(doneTo(visitor.name)).toEqual(expect.arrayContaining(["newcomer", "wave"]));
+      expect(doneTo(visitor.name)).toEqual(
+        expect.arrayContaining([expect.toBeOneOf([...teaseTopics]), "wave"]),
+      );
       expect(visitor.view().timeline.map(({ action }) => action)).toContain("wave");
     },
     { timeout: 60_000, interval: 1000 },

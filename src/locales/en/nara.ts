@@ -114,12 +114,6 @@ export const quips = {
     "{} changed coats before the season did",
     "the fashion will miss you, {}, for a minute or two",
   ],
-  newcomer: [
-    "welcome, {}! you're standing on my flowers",
-    "{} is so new the label's still on",
-    "careful, {} is still warm from the oven",
-    "who ordered one {}?",
-  ],
   random: [
     "i found your marbles. i'm keeping them",
     "you still blush",

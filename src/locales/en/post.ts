@@ -67,6 +67,7 @@ export const album = {
   showMore: "Show more",
   showJourney: "See its journey",
   share: "Share",
+  postcardFrom: (name: string) => `Postcard from ${name}`,
   postcardTitle: (journey: string) => `Postcard, ${journey}`,
   stampFor: (name: string) => `Stamp for ${name}`,
   stampFrom: (name: string) => `Stamp from ${name}`,

@@ -99,12 +99,6 @@ export const quips: typeof english.quips = {
     "{} cambió de abrigo antes de temporada",
     "la moda te va a extrañar, {}, un minuto o dos",
   ],
-  newcomer: [
-    "¡bienvenido, {}! estás pisando mis flores",
-    "{} es tan nuevo que aún lleva la etiqueta",
-    "cuidado, {} acaba de salir del horno",
-    "¿quién pidió un {}?",
-  ],
   random: [
     "encontré el tornillo que te falta. me lo quedo",
     "aún te sonrojas",

@@ -62,6 +62,7 @@ export const album: typeof english.album = {
   showMore: "Ver más",
   showJourney: "Ver su viaje",
   share: "Compartir",
+  postcardFrom: (name) => `Postal de ${name}`,
   postcardTitle: (journey) => `Postal, ${journey}`,
   stampFor: (name) => `Sello para ${name}`,
   stampFrom: (name) => `Sello de ${name}`,

@@ -68,7 +68,7 @@ export function createWelcome(troupe: Troupe): Welcomer {
       return greeter;
     };
     const actions: Readonly<Record<WelcomeAction, () => unknown>> = {
-      tease: () => nextGreeter()?.tease(visitor, "newcomer"),
+      tease: () => troupe.teaseVisitor(visitor, [visitor]),
       postcard: () => troupe.sendGreeting(occasion, visitor),
       wave: () => nextGreeter()?.wave(visitor),
       banter: () => troupe.teaseResident([visitor]),

@@ -18,7 +18,7 @@ export const Announcements = () => {
   const [absence, setAbsence] = page.absence;
   watchHiddenTime(document, setAbsence, client.nowMs);
   waveOnReturn(client, absence);
-  keepSouvenirs(client);
+  keepSouvenirs();
   reportVisits();
   followNotifications();
   recordMeetings(createMemo(() => dayOf(page.now())));

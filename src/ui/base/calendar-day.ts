@@ -1,9 +1,11 @@
-/** Days of the user's calendar, numbered from 1970. Dreams, meetings and the plant count them. */
+/** Days of the user's calendar, numbered from 1970. */
 
 const dayMs = 86_400_000;
 
 export const dayOf = (atMs: number): number =>
   Math.floor((atMs - new Date(atMs).getTimezoneOffset() * 60_000) / dayMs);
+
+export const daysBetween = (fromMs: number, toMs: number): number => dayOf(toMs) - dayOf(fromMs);
 
 /** A time on that day, in Unix milliseconds, for formatting its date. */
 export function noonOf(day: number): number {

@@ -21,10 +21,10 @@ import { createNames, type NaraNames } from "./names.ts";
 import { createNaraClient, type NaraClient, type NaraConnection } from "./nara-client.ts";
 import { createPageValues, type PageValues } from "./page-values.ts";
 import { createRecentLines, type RecentLines } from "./recent-lines.ts";
-import { loadResidentLines } from "./resident-lines.ts";
+import { loadResidentLines, type ResidentLines } from "./resident-lines.ts";
 import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.ts";
 
-export interface PageContext {
+export interface PageContext extends Pick<ResidentLines, "identifyPostcard"> {
   readonly client: NaraClient;
   readonly names: NaraNames;
   readonly catalogue: Catalogue;
@@ -102,12 +102,13 @@ export const createPageContext = (
   const people = rememberedPeople(values);
   const client = createNaraClient(host, catalogue.client, createKnownLooks(values));
   const names = createNames(client, people);
-  const jokes = loadResidentLines(client, catalogue, names);
+  const { jokes, identifyPostcard } = loadResidentLines(client, catalogue, names);
   return {
     client,
     names,
     rememberedPeople: people,
     catalogue: { ...catalogue, jokes },
+    identifyPostcard,
     creatures: createCreatures(window, createLandscapeMotion(document)),
     recentLines: createRecentLines(client.nowMs),
     // Only the first visit may wait. Later visits show the stored colours immediately.

@@ -2,11 +2,13 @@
  * Loads the residents' jokes and postcards when the nara has met a neighbour, which is some seconds
  * before the first resident speaks (docs/explanation/residents.md).
  */
+
 import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
 import { withTarget } from "../../nara/events/quips.ts";
 import type { CharacterId } from "../../nara/identity/characters.ts";
+import type { CarriedPostcard } from "../../nara/view/view.ts";
 import { keepTrying } from "../../shared/keep-trying.ts";
 import type { NaraNames } from "./names.ts";
 import type { NaraClient } from "./nara-client.ts";
@@ -21,16 +23,19 @@ const loaders: Readonly<Record<Language, () => Promise<Lines>>> = {
   es: () => import("../../locales/es/resident-lines.ts"),
 };
 
-/**
- * Also makes the view show the residents' postcards in the page's language, with shown names.
- *
- * @returns the catalogue's jokes. Those of the residents appear in them reactively
- */
+export interface ResidentLines {
+  /** The catalogue's jokes. Those of the residents appear in them reactively. */
+  readonly jokes: Catalogue["jokes"];
+  /** Identifies one of the cards that a character writes. Undefined for greetings to others, and all other text. */
+  identifyPostcard(card: Pick<CarriedPostcard, "from" | "message">): string | undefined;
+}
+
+/** Also makes the view show the residents' postcards in the page's language, with shown names. */
 export function loadResidentLines(
   client: Pick<NaraClient, "host" | "view" | "translatePostcards">,
   { language, jokes }: Catalogue,
   { shownName }: Pick<NaraNames, "shownName">,
-): Catalogue["jokes"] {
+): ResidentLines {
   const [lines, setLines] = createSignal<LinesWithOriginal>();
   const areNeeded = createMemo((wereNeeded) => {
     const host = client.host();
@@ -46,15 +51,25 @@ export function loadResidentLines(
     void keepTrying(load, download.signal).then(setLines);
   });
 
+  const characterOf = (name: string): CharacterId | undefined =>
+    client.view.neighbours.find((neighbour) => neighbour.name === name)?.character;
   client.translatePostcards(({ from, message }) => {
-    const character = client.view.neighbours.find(({ name }) => name === from)?.character;
-    const loaded = lines();
+    const [character, loaded] = [characterOf(from), lines()];
     return character && loaded ? translatePostcard(loaded, character, message, shownName) : message;
   });
   return {
-    ...jokes,
-    get about() {
-      return lines()?.[1].jokes;
+    jokes: {
+      ...jokes,
+      get about() {
+        return lines()?.[1].jokes;
+      },
+    },
+    identifyPostcard({ from, message }) {
+      const [character, translated] = [characterOf(from), lines()?.[1]];
+      const found = character && translated && findPostcard(translated, character, message);
+      if (!found || (found.occasion !== "news" && found.name !== shownName(client.view.me.name)))
+        return undefined;
+      return `${character} ${found.occasion} ${found.index}`;
     },
   };
 }
@@ -66,13 +81,20 @@ export function translatePostcard(
   message: string,
   shownName: NaraNames["shownName"],
 ): string {
+  const found = findPostcard(original, character, message);
+  if (found === undefined) return message;
+  const { occasion, index, name } = found;
+  return withTarget(translated.postcards[character][occasion][index], shownName(name));
+}
+
+/** Finds the template of a message, and the name that was filled in. */
+function findPostcard({ postcards }: Lines, character: CharacterId, message: string) {
   for (const occasion of ["welcome", "welcomeBack", "news"] as const) {
-    for (const [index, template] of original.postcards[character][occasion].entries()) {
+    for (const [index, template] of postcards[character][occasion].entries()) {
       const [before = "", after = ""] = template.split("{}");
       const name = message.slice(before.length, message.length - after.length);
-      if (withTarget(template, name) === message)
-        return withTarget(translated.postcards[character][occasion][index], shownName(name));
+      if (withTarget(template, name) === message) return { occasion, index, name };
     }
   }
-  return message;
+  return undefined;
 }

@@ -81,3 +81,26 @@ test("a dream about friendship stars the latest friend, who appears only once", 
   expect(dream).toMatchObject({ place: "mountain", companions: [ben, nara("pim")] });
   expect(dream?.caption).toBeGreaterThanOrEqual(captionsPerKind);
 });
+
+test("a place that is found late does not return before the others have had their turn", () => {
+  const earlierDreams = dreamsOn(daily(90));
+  for (const day of daily(104).slice(90)) {
+    const [dream] = dreamsOn([day], {
+      earlierDreams,
+      occasions: ["friend"],
+      friends: [nara("ben")],
+    });
+    earlierDreams.push(dream!);
+  }
+  const latest = placesOf(earlierDreams.slice(90));
+  expect(latest[0]).toBe("mountain");
+  expect(new Set(latest).size).toBe(latest.length);
+});
+
+test("after its first time, the Sunday dream comes only on Sundays", () => {
+  const days = dreamsOn(daily(90)).flatMap(({ place, day }) =>
+    place === "pancake-bed" ? day : [],
+  );
+  expect(days.length).toBeGreaterThan(1);
+  expect(days.map((day) => new Date(day * 86_400_000).getUTCDay())).toEqual(days.map(() => 0));
+});

@@ -2,8 +2,8 @@
  * Composes the dream of a day, as a pure function of the soul, the date and what has happened
  * (docs/explanation/dreams.md). Days are counted from 1970, in the user's calendar.
  *
- * Places are not tied to dates, and an occasion stays open until its place has been dreamed of, so a
- * user who stays away misses nothing.
+ * A user who stays away misses nothing: places are not tied to dates, and a Sunday, full moon or birthday
+ * without a visit still brings its place once.
  */
 import * as v from "valibot";
 import { sha256Hex } from "../../codec/sha256.ts";
@@ -38,6 +38,7 @@ export interface DreamSources {
   readonly day: number;
   /** The day of the user's first visit. */
   readonly firstDay: number;
+  /** Oldest first. */
   readonly earlierDreams: readonly Pick<Dream, "place" | "caption">[];
   /** The occasions that follow from what the user has done. Those of the calendar are added here. */
   readonly occasions: readonly Occasion[];
@@ -59,14 +60,25 @@ export function composeDream(sources: DreamSources): Dream {
       .map(({ item }) => item);
 
   const today = calendarOccasions(day, firstDay);
-  const open = new Set([...sources.occasions, ...today, ...pastOccasions(day, firstDay)]);
+  const missed = pastOccasions(day, firstDay);
   const dreamsAt = (place: Place) => earlierDreams.filter((dream) => dream.place === place);
-  const urgency = (occasion: Occasion | undefined): number =>
-    occasion === undefined ? 2 : today.includes(occasion) ? 0 : 1;
-  const [place = "moon-fishing"] = ranked(
-    placeNames.filter((name) => places[name] === undefined || open.has(places[name])),
-    (name) => 3 * dreamsAt(name).length + urgency(places[name]),
-  );
+  const isOpen = (place: Place): boolean => {
+    const occasion = places[place];
+    return (
+      occasion === undefined ||
+      sources.occasions.includes(occasion) ||
+      today.includes(occasion) ||
+      (missed.includes(occasion) && dreamsAt(place).length === 0)
+    );
+  };
+  /** New places first, and of those the ones with an occasion. Then the least recently dreamed. */
+  const rankOf = (place: Place): number => {
+    const occasion = places[place];
+    const lastIndex = earlierDreams.findLastIndex((dream) => dream.place === place);
+    if (lastIndex !== -1) return lastIndex;
+    return occasion === undefined ? -1 : today.includes(occasion) ? -3 : -2;
+  };
+  const [place = "moon-fishing"] = ranked(placeNames.filter(isOpen), rankOf);
 
   const closestFriends = friends.slice(0, maxCompanions);
   const candidates = friendOccasions.includes(places[place])

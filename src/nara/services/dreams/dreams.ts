@@ -5,7 +5,7 @@
  */
 
 import * as v from "valibot";
-import { accept } from "../../base/outcome.ts";
+import { accept, type Outcome } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { parseJsonAs } from "../../base/schemas.ts";
 import { waitAtMost } from "../../base/wait-at-most.ts";
@@ -134,6 +134,14 @@ export const createDreams = ({ sync, aura }: DreamsDeps) =>
       return { state: "dream", dream: v.parse(dreamSchema, dream), isNewPlace };
     };
 
+    /** A command for the day on which the visit began, even after midnight. Without a visit, it does nothing. */
+    const duringVisit = (run: (day: number) => Promise<Outcome<void>>) =>
+      command({
+        takes: [],
+        sends: false,
+        run: () => (visitDay === undefined ? accept(undefined) : run(visitDay)),
+      });
+
     userData.watch(dreams, nara.viewChanged);
     userData.watch(dismissals, nara.viewChanged);
 
@@ -151,18 +159,11 @@ export const createDreams = ({ sync, aura }: DreamsDeps) =>
         /** Records whom the nara has met, for its next dream. Pages call it while they are visible. */
         rememberCompany: command({ takes: [], sends: false, run: rememberCompany }),
         /** Dreams of the current visit, unless the day already has a dream. */
-        takeNap: command({
-          takes: [daySchema],
-          sends: false,
-          run: (day: number) => dreamOn(day, () => currentCompany(nara)),
-        }),
-        /** Removes the dream of this day from Home, on all devices. It stays in the album. */
-        dismissDream: command({
-          takes: [daySchema],
-          sends: false,
-          run: (day: number) =>
-            userData.update((transaction) => transaction.set(dismissals, "day", day)),
-        }),
+        takeNap: duringVisit((day) => dreamOn(day, () => currentCompany(nara))),
+        /** Removes the dream of the current visit from Home, on all devices. It stays in the album. */
+        dismissDream: duringVisit((day) =>
+          userData.update((transaction) => transaction.set(dismissals, "day", day)),
+        ),
         /** All dreams, oldest first. */
         listDreams: command({
           takes: [],

@@ -67,7 +67,11 @@ export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps)
     const [secret, expiresAtMs] = [newToken(nara.random), nowMs() + lastsMs];
     const stored = await userData.transact((transaction) => {
       const open = listOpenInvitations(userData, nowMs());
-      const replaced = open.find((other) => askedKey !== undefined && other.askedKey === askedKey);
+      const requests = open.filter((other) => other.askedKey !== undefined);
+      // The user cannot withdraw requests, so at the limit the oldest one is replaced.
+      const replaced =
+        requests.find((other) => other.askedKey === askedKey) ??
+        (open.length >= maxInvitations ? requests[0] : undefined);
       if (hasMaxFriends()) return refuse(texts().tooManyFriends(maxFriends));
       if (replaced !== undefined) withdraw(transaction, replaced.secret);
       else if (open.length >= maxInvitations)

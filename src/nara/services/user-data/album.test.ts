@@ -35,3 +35,10 @@ test("the album never drops a souvenir", async () => {
     value: [...games.reverse(), souvenir(1), souvenir(0, "postcard")],
   });
 });
+
+test("a resident's postcard is in the album, but does not turn sync on", async () => {
+  const nara = createIdleNara();
+  await nara.addSouvenirs([souvenir(1, "resident-postcard")]);
+  expect(await nara.listSouvenirs()).toMatchObject({ value: [souvenir(1, "resident-postcard")] });
+  expect(nara.view().sync.hasUserData).toBe(false);
+});

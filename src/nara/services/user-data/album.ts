@@ -13,7 +13,7 @@ const aura = v.object({ primary: v.string(), secondary: v.string() });
 export const souvenirSchema = v.object({
   /** Unique among all souvenirs. It starts with the kind. */
   id: v.string(),
-  kind: v.picklist(["postcard", "stamp", "game", "checkpoint"]),
+  kind: v.picklist(["postcard", "resident-postcard", "stamp", "game", "checkpoint"]),
   /** The nara that it belongs to, as it was then. */
   nara: v.object({
     name: v.string(),
@@ -52,24 +52,31 @@ export const souvenirSchema = v.object({
 export type Souvenir = v.InferOutput<typeof souvenirSchema>;
 
 export const souvenirs = collection("souvenirs", souvenirSchema);
+/** These arrive without any action of the user. */
+const residentPostcards = collection("resident-postcards", souvenirSchema, { isAutomatic: true });
+const collections = [souvenirs, residentPostcards];
 
 const newestFirst = (a: Souvenir, b: Souvenir): number => b.atMs - a.atMs || (a.id < b.id ? -1 : 1);
 
 export const createAlbum = () =>
   service("album", [], (nara) => {
     const { userData } = nara;
-    const list = (): Souvenir[] => userData.entries(souvenirs).map(([, souvenir]) => souvenir);
+    const list = (): Souvenir[] =>
+      collections.flatMap((source) => userData.entries(source).map(([, souvenir]) => souvenir));
     let revision = 0;
-    userData.watch(souvenirs, (ids) => {
-      revision += ids.length;
-      nara.viewChanged();
-    });
+    for (const source of collections)
+      userData.watch(source, (ids) => {
+        revision += ids.length;
+        nara.viewChanged();
+      });
 
     const addSouvenirs = (found: readonly Souvenir[]) =>
       userData.update((transaction) => {
-        const knownIds = new Set(userData.ids(souvenirs));
-        for (const souvenir of found)
-          if (!knownIds.has(souvenir.id)) transaction.set(souvenirs, souvenir.id, souvenir);
+        for (const souvenir of found) {
+          const target = souvenir.kind === "resident-postcard" ? residentPostcards : souvenirs;
+          if (userData.get(target, souvenir.id) === undefined)
+            transaction.set(target, souvenir.id, souvenir);
+        }
       });
 
     return {

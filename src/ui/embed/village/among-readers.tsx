@@ -13,7 +13,7 @@ export const AmongReaders = (props: { readonly website: string }) => {
   const { client } = usePage();
   const texts = useTexts("village");
   const answer = createAnswer();
-  keepSouvenirs(client);
+  keepSouvenirs();
   // A sheet that was open must not open again when the nara is back from the website.
   onMount(() => history.replaceState({ sheets: 0 }, "", homeHref));
   return (

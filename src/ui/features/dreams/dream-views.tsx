@@ -143,7 +143,7 @@ export function createDreamViews(texts: DreamTexts) {
           : []),
       ].join(" · ");
     const dismiss = async (): Promise<void> => {
-      const dismissed = await answer.waitFor(client.ask("dismissDream", [props.dream.day]));
+      const dismissed = await answer.waitFor(client.ask("dismissDream", []));
       // The button is about to disappear, so the focus needs a new place.
       if (dismissed.ok) document.querySelector("main")?.focus({ preventScroll: true });
     };
@@ -167,10 +167,7 @@ export function createDreamViews(texts: DreamTexts) {
   };
 
   /** Lets a newcomer see a dream on the first day. */
-  const NapOffer = (props: {
-    readonly day: number;
-    readonly onSleepChange: (isAsleep: boolean) => void;
-  }) => {
+  const NapOffer = (props: { readonly onSleepChange: (isAsleep: boolean) => void }) => {
     const { client } = usePage();
     const answer = createAnswer();
     let timer: number | undefined;
@@ -184,7 +181,7 @@ export function createDreamViews(texts: DreamTexts) {
       const slept = new Promise((resolve) => {
         timer = window.setTimeout(resolve, napMs);
       });
-      await answer.waitFor(slept.then(() => client.ask("takeNap", [props.day])));
+      await answer.waitFor(slept.then(() => client.ask("takeNap", [])));
       props.onSleepChange(false);
     };
     return (

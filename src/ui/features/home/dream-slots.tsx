@@ -1,6 +1,5 @@
 /** Where Home shows today's dream and the offer of a nap. Both load their script only when they are due. */
 import { createMemo, Show } from "solid-js";
-import { dayOf } from "../../base/calendar-day.ts";
 import { usePage } from "../../base/page-context.ts";
 import { WithDreamViews } from "../dreams/load-dreams.tsx";
 import { isNameQuestionOpen } from "./name-question.tsx";
@@ -34,7 +33,7 @@ export const NapOfferSlot = (props: { readonly onSleepChange: (isAsleep: boolean
   return (
     <Show when={isDue()}>
       <WithDreamViews>
-        {({ NapOffer }) => <NapOffer day={dayOf(now())} onSleepChange={props.onSleepChange} />}
+        {({ NapOffer }) => <NapOffer onSleepChange={props.onSleepChange} />}
       </WithDreamViews>
     </Show>
   );

@@ -1,11 +1,17 @@
 /**
- * Souvenirs: postcards that returned, stamps that answered a postcard, games and checkpoints. Each one is
+ * Souvenirs: postcards that returned or came from residents, stamps, games and checkpoints. Each one is
  * a card with a text and postmarks, so that the album and the pictures show all kinds in the same way.
  * Apart from messages, they are stored as facts, so that they can be shown in any language.
  */
 
 import type { GameResult } from "../../../nara/services/rock-paper-scissors/games-view.ts";
-import type { Aura, CheckpointView, NaraLooks, PostcardHome } from "../../../nara/view/view.ts";
+import type {
+  Aura,
+  CarriedPostcard,
+  CheckpointView,
+  NaraLooks,
+  PostcardHome,
+} from "../../../nara/view/view.ts";
 import type { NaraView } from "../../../nara/view/view-parts.ts";
 import { handIcons } from "../../../worker/protocol.ts";
 import { type Activity, type ActivityOf, fromReturnedCard } from "../../base/activity.ts";
@@ -34,6 +40,21 @@ export const postcardSouvenir = (card: PostcardHome, view: Seen): Souvenir => ({
     atMs: hop.atMs,
     signature: hop.signature,
   })),
+});
+
+/** @param cardId the same for each copy of the card, so that the album has it once */
+export const residentPostcardSouvenir = (
+  cardId: string,
+  { from, message, atMs }: CarriedPostcard,
+  view: Seen,
+): Souvenir => ({
+  id: `resident-postcard ${cardId}`,
+  kind: "resident-postcard",
+  nara: looksOf(view.neighbours.find(({ name }) => name === from) ?? view.me),
+  atMs,
+  sentAtMs: 0,
+  text: message,
+  marks: [markOf(from, "💌", view)],
 });
 
 /**

@@ -195,10 +195,10 @@ const Closeness = (props: WithStories & { readonly character: CharacterView }) =
   const { acquaintance: texts } = props.texts;
   const days = () => props.character.daysMet;
   const next = () => props.character.presents.find(({ state }) => state === "not-due");
+  /** Each present begins the next level. */
   const level = (): keyof typeof texts.levels => {
-    if (next() === undefined) return "old";
-    if (days() >= 7) return "close";
-    return days() >= 2 ? "nodding" : "new";
+    const part = next()?.part;
+    return part === undefined ? "old" : (["new", "nodding", "close"] as const)[part];
   };
   const outlook = (): string => {
     const { name, presents } = props.character;

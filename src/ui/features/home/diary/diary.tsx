@@ -6,6 +6,7 @@ import { minAbsenceMs } from "../../../../worker/protocol.ts";
 import { listActivities } from "../../../base/activity.ts";
 import { useAlbum } from "../../../base/album.ts";
 import { askNara } from "../../../base/ask-nara.ts";
+import { dayOf } from "../../../base/calendar-day.ts";
 import { findFriend } from "../../../base/friend-names.ts";
 import { Link, useViews } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
@@ -16,7 +17,7 @@ import { Rows } from "../../../components/part.tsx";
 import { Time } from "../../../components/time.tsx";
 import { writerOnCard } from "../../post/letters/unread-letters.tsx";
 import { activitiesIn, souvenirsOf } from "../../post/souvenir.ts";
-import { byImportance, dayOf, letterStoryId, type Story, storiesOf } from "./stories.ts";
+import { byImportance, letterStoryId, type Story, storiesOf } from "./stories.ts";
 
 const latestCount = 3;
 const storiesPerDay = 8;
@@ -65,7 +66,7 @@ const Days = (props: { readonly stories: readonly ToldStory[] }) => {
   const today = createMemo(() => dayOf(now()));
   const titleOf = (atMs: number): string => {
     if (dayOf(atMs) === today()) return texts.today;
-    return dayOf(atMs + dayMs) === today() ? texts.yesterday : texts.earlierDay(atMs);
+    return dayOf(atMs) === today() - 1 ? texts.yesterday : texts.earlierDay(atMs);
   };
   const earlier = createMemo(() => props.stories);
   const titles = createMemo(() => [
@@ -119,7 +120,13 @@ export const useStories = (): Accessor<readonly ToldStory[]> => {
     );
     const stories = storiesOf(
       [...activitiesIn(souvenirs, myName), ...listActivities(view, lastVisit()?.news)],
-      { catalogue, myName, startedAtMs, kindOf: names.kindOf },
+      {
+        catalogue,
+        myName,
+        myShownName: names.shownName(myName),
+        startedAtMs,
+        kindOf: names.kindOf,
+      },
     );
     const isWhileAway = ({ atMs }: Story) => wasAway && atMs > leftAtMs && atMs < returnedAtMs;
     for (const story of stories) if (story.isUnread) unreadIds.add(story.id);

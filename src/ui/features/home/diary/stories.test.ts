@@ -30,6 +30,7 @@ const stories = (activities: readonly Activity[]) =>
     storiesOf(activities, {
       catalogue,
       myName: "mochi",
+      myShownName: "Ana",
       startedAtMs: 0,
       kindOf: (name) => kinds[name] ?? "resident",
     }),
@@ -127,4 +128,12 @@ test("the pats of one day are added up", () => {
     (count): Activity => ({ ...base(count, "mochi"), type: "pats", count, isUnread: true }),
   );
   expect(told(pats)).toEqual([expect.stringMatching(/^three \w+ patted you/i)]);
+});
+
+test("a resident's postcard is about me if it has the name that I chose", () => {
+  const isAboutMe = (message: string) => {
+    const card = { id: "1", from: "owl", message, atMs: evening, hops: [], answer: "" as const };
+    return stories([{ ...base(0, "owl"), type: "postcard-carried", card }])[0]?.isAboutMe;
+  };
+  expect([isAboutMe("welcome, Ana!"), isAboutMe("welcome, Ben!")]).toEqual([true, false]);
 });

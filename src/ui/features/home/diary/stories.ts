@@ -3,6 +3,7 @@
 import type { Catalogue } from "../../../../locales/catalogue.ts";
 import type { ViewName } from "../../../../shared/addresses.ts";
 import type { Activity, ActivityOf } from "../../../base/activity.ts";
+import { dayOf } from "../../../base/calendar-day.ts";
 import { subjectOf } from "../../../base/friend-names.ts";
 import { isNotableOwnIdea, type NaraKind } from "../../../base/names.ts";
 import { withJoke } from "../../../components/with-joke.ts";
@@ -33,6 +34,8 @@ export interface Story {
 export interface StoryContext {
   readonly catalogue: Catalogue;
   readonly myName: string;
+  /** What residents call my nara in their postcards. */
+  readonly myShownName: string;
   readonly startedAtMs: number;
   kindOf(name: string): NaraKind;
 }
@@ -86,8 +89,6 @@ export const byImportance = (stories: readonly Story[]): readonly Story[] => {
   return stories.toSorted((one, other) => weight(other) - weight(one));
 };
 
-export const dayOf = (atMs: number): string => new Date(atMs).toDateString();
-
 export const letterStoryId = (friendKey: string): string => `letter ${friendKey}`;
 
 /** The text of a story, and what differs from the defaults in `storiesOf`. */
@@ -138,7 +139,8 @@ function wordingOf(
     case "postcard-carried": {
       const { message } = activity.card;
       // My nara carries every postcard, also those for others. Post opens the latest of each writer.
-      const isAboutMe = message.includes(myName) || kindOf(actor) === "person";
+      const namesMe = [myName, context.myShownName].some((name) => message.includes(name));
+      const isAboutMe = namesMe || kindOf(actor) === "person";
       const text = texts.postcardFrom(actor);
       return { id: `postcard ${actor}`, text, message, link: answerLink(actor), isAboutMe };
     }

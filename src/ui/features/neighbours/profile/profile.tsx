@@ -21,7 +21,7 @@ import { Deeds } from "./deeds.tsx";
 import { findElsewhere } from "./find-elsewhere.ts";
 import { FriendDeeds, MuteAndRemove } from "./friendship.tsx";
 import { ItsLife, Lately, YouTwo, YouTwoFriends } from "./its-life.tsx";
-import { StrangerDeeds } from "./stranger-deeds.tsx";
+import { StrangerActions } from "./stranger-actions.tsx";
 import "./profile.css";
 
 /**
@@ -179,7 +179,7 @@ export const Profile = (props: { readonly subject: string }) => {
       </Show>
       <Show when={!friend() && isPerson() && withKey()}>
         {(nara) => (
-          <StrangerDeeds
+          <StrangerActions
             nara={nara()}
             isHere={neighbour() !== undefined && isAwake()}
             onPat={pat}

@@ -20,12 +20,15 @@ import "./album.css";
 
 const perPage = 11;
 
+const isPostcard = ({ kind }: Souvenir): boolean =>
+  kind === "postcard" || kind === "resident-postcard";
+
 export const AlbumSheet = () => {
   const texts = useTexts("album");
   const album = useAlbum();
-  const error = keepSouvenirs(usePage().client);
-  const postcards = () => album.souvenirs().filter(({ kind }) => kind === "postcard");
-  const keepsakes = () => album.souvenirs().filter(({ kind }) => kind !== "postcard");
+  const error = keepSouvenirs();
+  const postcards = () => album.souvenirs().filter(isPostcard);
+  const keepsakes = () => album.souvenirs().filter((souvenir) => !isPostcard(souvenir));
 
   return (
     <Dialog id="album" class="album" title={texts.title}>
@@ -74,19 +77,19 @@ const Souvenirs = (props: {
 const SouvenirSlot = (props: { readonly souvenir: Souvenir }) => {
   const { catalogue, names } = usePage();
   const words = createMemo(() => wordsOf(catalogue, props.souvenir, names.shownName));
-  const { kind } = props.souvenir;
+  const isCard = isPostcard(props.souvenir);
   return (
     <Slot
       title={<PlainNamesIn text={words().title} />}
       thumbnail={
-        <span class="souvenir-thumbnail" data-kind={kind}>
-          <Show when={kind !== "postcard"}>
+        <span class="souvenir-thumbnail" classList={{ "postcard-thumbnail": isCard }}>
+          <Show when={!isCard}>
             <span aria-hidden="true">
               {props.souvenir.marks.slice(0, 2).map(({ stamp }) => stamp)}
             </span>
           </Show>
           <span dir="auto">
-            <PlainNamesIn text={kind === "postcard" ? words().text : words().title} />
+            <PlainNamesIn text={isCard ? words().text : words().title} />
           </span>
         </span>
       }
@@ -101,7 +104,7 @@ const Card = (props: { readonly souvenir: Souvenir; readonly words: CardWords })
   const texts = useTexts("album");
   const marks = () => props.souvenir.marks.map(({ nara }) => names.shownName(nara));
   const draw = (target: HTMLCanvasElement) =>
-    drawSouvenir(target, props.souvenir, props.words, presentStyle(), 2);
+    drawSouvenir(target, props.souvenir, props.words, currentStyle(), 2);
   let canvas!: HTMLCanvasElement;
   // The drawing reads the names only after it has waited for the creature.
   createEffect(on([() => props.words, marks], () => draw(canvas)));
@@ -130,7 +133,7 @@ const Card = (props: { readonly souvenir: Souvenir; readonly words: CardWords })
 };
 
 /** The card looks like the page. */
-const presentStyle = (): DrawingStyle => {
+const currentStyle = (): DrawingStyle => {
   const page = getComputedStyle(document.documentElement);
   return {
     withoutEyes: document.documentElement.hasAttribute("data-without-eyes"),

@@ -21,6 +21,7 @@ const margin = 38;
 /** The colours of the stripes around the card. */
 const stripes: Readonly<Record<Souvenir["kind"], readonly TokenName[]>> = {
   postcard: ["accent", "card", "roof", "card"],
+  "resident-postcard": ["accent", "card", "roof", "card"],
   stamp: ["accent", "card"],
   game: ["accent", "lit"],
   checkpoint: ["roof"],

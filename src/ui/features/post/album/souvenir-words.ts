@@ -26,6 +26,8 @@ export const wordsOf = (
     day: catalogue.dates.shortDate(atMs),
     shownName,
   });
+  if (souvenir.kind === "resident-postcard")
+    return words(texts.postcardFrom(shownName(nara.name)), text);
   const card = postcardOf(souvenir);
   if (card) return words(texts.postcardTitle(journeySummary(catalogue.postcards, card)), text);
   const game = playedGameOf(souvenir);

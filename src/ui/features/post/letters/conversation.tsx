@@ -1,6 +1,8 @@
 /** The sheet for writing to one friend: who it is, the letters and games so far, and the composer. */
+
 import { Show } from "solid-js";
 import type { FriendView } from "../../../../nara/view/view.ts";
+import { daysBetween } from "../../../base/calendar-day.ts";
 import { findFriend, useFriendName, useNameOf } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
@@ -8,7 +10,7 @@ import { Creature } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
 import { isCutOff, isFriendAwake } from "../../../components/shown-online.ts";
 import { Composer } from "./composer.tsx";
-import { daysBetween, History } from "./history.tsx";
+import { History } from "./history.tsx";
 import "./conversation.css";
 
 /** @param props.subject from the address: a friend's key or name, or any other text. */

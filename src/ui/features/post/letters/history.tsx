@@ -2,6 +2,7 @@
  * The letters and games with one friend, oldest first. All unread letters are in one envelope, at the
  * position of the newest. They count as read when the user opens it, and not before.
  */
+
 import { createMemo, createSignal, Match, Show, Switch } from "solid-js";
 import type {
   ConversationEntry,
@@ -10,6 +11,7 @@ import type {
   MomentView,
 } from "../../../../nara/view/view.ts";
 import { askNara } from "../../../base/ask-nara.ts";
+import { daysBetween } from "../../../base/calendar-day.ts";
 import { subjectOf, useFriendName } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
@@ -165,9 +167,3 @@ const GameLine = (props: { readonly entry: GameEntry; readonly friend: FriendVie
     </p>
   );
 };
-
-/** In calendar days of the local time zone. Rounding absorbs daylight saving time. */
-export function daysBetween(fromMs: number, toMs: number): number {
-  const midnightMs = (atMs: number): number => new Date(atMs).setHours(0, 0, 0, 0);
-  return Math.round((midnightMs(toMs) - midnightMs(fromMs)) / 86_400_000);
-}

@@ -7,14 +7,14 @@ import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Answer, createAnswer } from "../../../components/answer.tsx";
 import { addressOfFrame } from "../../../components/embed-line.ts";
 
-interface StrangerDeedsProps {
+interface StrangerActionsProps {
   readonly nara: Pick<NeighbourView, "name" | "publicKey">;
   /** It is awake and in this village. Otherwise only the server can reach it. */
   readonly isHere: boolean;
   readonly onPat: () => void;
 }
 
-export const StrangerDeeds = (props: StrangerDeedsProps) => {
+export const StrangerActions = (props: StrangerActionsProps) => {
   const { client } = usePage();
   const { friends } = client.view;
   const texts = useTexts("friendship");
