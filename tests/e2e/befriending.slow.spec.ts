@@ -36,7 +36,7 @@ test("a newcomer accepts a link, and the two play a game", async ({ browser }) =
 
   const ben = await newPhone(browser, "no-preference");
   await ben.goto(link);
-  await expect(ben.getByText(`Ana ${anaName} wants to be your friend.`)).toBeVisible();
+  await expect(ben.getByText(`${anaName} wants to be your friend.`)).toBeVisible();
   await ben.emulateMedia({ reducedMotion: "reduce", colorScheme: "dark" });
   await ben.getByLabel("Your name").fill("Ben");
   expect(await complaintsOf(ben)).toEqual([]);

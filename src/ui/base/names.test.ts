@@ -83,3 +83,12 @@ test("a character keeps its name, and a user who takes it is shown with the real
   ]);
   expect([...names.values()].map(({ shown }) => shown)).toEqual(["Pim", "pim (eve)"]);
 });
+
+test("a stranger cannot pass for a character by its real name or by its nickname", () => {
+  const naras = withShownNames([
+    { name: "nara-fox-121", nickname: "Pim", kind: "resident", character: "pim" },
+    { name: "Pim", nickname: "", kind: "resident", publicKey: "q3Zx9" },
+    { name: "eve", nickname: "Pim", kind: "person" },
+  ]);
+  expect([...naras.values()].map((nara) => nara.shown)).toEqual(["Pim", "Pim #q3Zx", "Pim (eve)"]);
+});

@@ -47,6 +47,8 @@ interface Named {
   readonly kind: NaraKind;
   /** The name of a character comes from the server, so a namesake cannot make it ambiguous. */
   readonly character?: NeighbourView["character"];
+  /** Base64. It tells a namesake from a character. */
+  readonly publicKey?: string;
 }
 
 /** docs/reference/differences.md, Social life */
@@ -86,6 +88,7 @@ export const createNames = (
           nickname: one.nickname,
           kind: kindOfNeighbour(one),
           character: one.character,
+          publicKey: one.publicKey,
         })),
         ...remembered
           .filter(({ name }) => ![me, ...neighbours].some((one) => one.name === name))
@@ -132,10 +135,15 @@ export function withShownNames(
 ): Map<string, Named & { shown: string; plain: string }> {
   const users = new Map<string, number>();
   for (const word of naras.flatMap(wordsFor)) users.set(word, (users.get(word) ?? 0) + 1);
-  const plain = ({ name, kind }: Named): string =>
-    kind === "me" || users.get(simplified(shortName(name))) === 1
-      ? shortName(name)
+  const characterNames = naras.flatMap(({ character, nickname }) =>
+    character === undefined ? [] : simplified(nickname),
+  );
+  const plain = ({ name, kind, publicKey = "" }: Named): string => {
+    if (kind === "me" || users.get(simplified(shortName(name))) === 1) return shortName(name);
+    return characterNames.includes(simplified(name))
+      ? `${name} #${publicKey.slice(0, 4)}`
       : numberedName(name);
+  };
   const shown = (nara: Named): string => {
     const { name, nickname, kind } = nara;
     if (nickname === "" || nickname === name) return plain(nara);

@@ -104,3 +104,9 @@ test("after its first time, the Sunday dream comes only on Sundays", () => {
   expect(days.length).toBeGreaterThan(1);
   expect(days.map((day) => new Date(day * 86_400_000).getUTCDay())).toEqual(days.map(() => 0));
 });
+
+test("a caption names a stranger only if its name is a generated one", () => {
+  const isNamed = (name: string) =>
+    dreamsOn([monday], { company: [nara(name)] }).some(({ caption }) => caption >= captionsPerKind);
+  expect([isNamed("salty-donut-996"), isNamed("www.evil.example")]).toEqual([true, false]);
+});

@@ -5,8 +5,10 @@
  * A user who stays away misses nothing: places are not tied to dates, and a Sunday, full moon or birthday
  * without a visit still brings its place once.
  */
+
 import * as v from "valibot";
 import { sha256Hex } from "../../codec/sha256.ts";
+import { isGeneratedName } from "../../identity/names.ts";
 import {
   dreamPictureSchema,
   maxCompanions,
@@ -16,6 +18,7 @@ import { captionsPerKind, type Occasion, type Place, placeNames, places } from "
 
 export const companionSchema = v.object({
   ...portraitSchema.entries,
+  /** Only of friends and residents. */
   nickname: v.optional(v.string()),
 });
 export type Companion = v.InferOutput<typeof companionSchema>;
@@ -88,7 +91,12 @@ export function composeDream(sources: DreamSources): Dream {
     .filter(({ id }, index) => candidates.findIndex((other) => other.id === id) === index)
     .slice(0, maxCompanions);
 
-  const captionCount = captionsPerKind * (companions.length > 0 ? 2 : 1);
+  // A caption can be sent as the user's own letter, so it must not contain a stranger's free text.
+  const [first] = companions;
+  const mayBeNamed =
+    first !== undefined &&
+    (first.nickname !== undefined || friends.includes(first) || isGeneratedName(first.name));
+  const captionCount = captionsPerKind * (mayBeNamed ? 2 : 1);
   const timesUsed = (caption: number): number =>
     dreamsAt(place).filter((dream) => dream.caption === caption).length;
   const [caption = 0] = ranked(

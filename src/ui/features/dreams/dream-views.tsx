@@ -11,6 +11,7 @@ import {
 } from "../../../nara/services/dreams/places.ts";
 import type { DreamPicture } from "../../../nara/user-data/dream-picture.ts";
 import type { FriendView } from "../../../nara/view/view.ts";
+import { shortName } from "../../../shared/short-name.ts";
 import { noonOf } from "../../base/calendar-day.ts";
 import { useFriendName } from "../../base/friend-names.ts";
 import { usePage } from "../../base/page-context.ts";
@@ -49,7 +50,6 @@ export function createDreamViews(texts: DreamTexts) {
   };
 
   function useCaption(dream: () => Dream): () => string {
-    const { names } = usePage();
     return createMemo(() => {
       const { place, caption, companions } = dream();
       if (!isPlace(place)) return "";
@@ -57,7 +57,7 @@ export function createDreamViews(texts: DreamTexts) {
       const [companion] = companions;
       const withName = together[caption - captionsPerKind];
       if (companion === undefined || withName === undefined) return alone[caption] ?? alone[0];
-      return withName(companion.nickname ?? names.shownName(companion.name));
+      return withName(companion.nickname ?? shortName(companion.name));
     });
   }
 

@@ -9,7 +9,7 @@ import { Creature } from "../../components/creature/creature.tsx";
 import { CardName } from "./card-name.tsx";
 
 export const Requests = (props: { readonly requests: readonly InvitationView[] }) => {
-  const { client, names } = usePage();
+  const { client } = usePage();
   const texts = useTexts("inviting");
   const { open } = useViews();
   const answer = createAnswer();
@@ -28,10 +28,7 @@ export const Requests = (props: { readonly requests: readonly InvitationView[] }
             <p>
               {texts.wantsToBeFriends(
                 <Link view="nara" subject={request.from.name}>
-                  {/* A request has no nickname, but that of a neighbour is on the hill anyway. */}
-                  <CardName
-                    card={{ ...request.from, nickname: names.nicknameOf(request.from.name) }}
-                  />
+                  <CardName card={request.from} />
                 </Link>,
               )}
             </p>
