@@ -351,3 +351,19 @@ test("after a sleep a nara sends no zines for a minute", async () => {
   await network.clock.pass({ minutes: 10 });
   expect(brought().length).toBeGreaterThan(0);
 });
+
+test("a nara that starts with a crowd fetches history from a neighbour that was there before", async () => {
+  const network = createNetwork({ crypto, meshLatencyMs: 20 });
+  const memory = memoryProfile("short");
+  const alice = network.join("alice", { meshIp: "100.64.0.1" });
+  await network.clock.pass({ minutes: 3 });
+  await addEvents(alice, oldPings(network, 300));
+  const carol = network.join("carol", { meshIp: "100.64.0.2", memory });
+  carol.runtime.keyring.pin("witness", witness.id, witness.publicKey);
+  await network.clock.pass({ seconds: 18 });
+  for (let index = 0; index < 12; index++)
+    network.join(`late-${index}`, { meshIp: `100.64.1.${index + 1}`, memory });
+  await network.clock.pass({ seconds: 25 });
+  expect(carol.view().mesh.lastRecovery?.sources).toContain("alice");
+  expect(countWitnessEvents(carol)).toBe(300);
+});

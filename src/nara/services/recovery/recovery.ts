@@ -60,6 +60,8 @@ type RecoveryState = "searching" | "fetching" | "recovered";
 const minuteMs = 60_000;
 /** Pause before each search for neighbours (§3). */
 const searchPauseMs = 30_000;
+/** A neighbour may still be fetching its own history for this long after its hey_there. */
+const newcomerSpanNs = 120_000_000_000n;
 /** Number of neighbours that are asked over the plaza (§3, MQTT). */
 const askedOnPlaza = { short: 2, long: 5 };
 /** For a job that nobody answers. A relay that restarts is back within one pause. */
@@ -96,9 +98,16 @@ export function createRecovery(parts: RecoveryParts): Recovery {
     const callable = (): readonly Neighbour[] =>
       nara.mesh.address() === "" ? [] : reachableNeighbours(nara, parts.neighbours);
 
-    /** Guides come first, because they are always online. Then come the most recently seen. */
+    /**
+     * Guides come first, because they are always online. Neighbours that have just arrived come last, because
+     * they have not fetched any history yet. Within each group, the most recently seen come first.
+     */
     const bestInformed = (): readonly string[] => {
-      const rankOf = ({ name }: Neighbour): number => Number(nara.trust.tierOf(name) === "guide");
+      const sinceNs = nara.clock.nowNs() - newcomerSpanNs;
+      const arrivals = nara.ledger.ofKind("hey-there").filter(({ tsNs }) => tsNs > sinceNs);
+      const newcomers = new Set(arrivals.map(({ emitter }) => emitter));
+      const rankOf = ({ name }: Neighbour): number =>
+        nara.trust.tierOf(name) === "guide" ? 2 : newcomers.has(name) ? 0 : 1;
       return callable()
         .toSorted(
           (one, other) => rankOf(other) - rankOf(one) || other.life.lastSeenS - one.life.lastSeenS,
