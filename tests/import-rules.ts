@@ -43,6 +43,7 @@ const naraFilesForPages = [
   "src/nara/codec/written-text.ts",
   "src/nara/base/trend-founder.ts",
   "src/nara/events/quips.ts",
+  "src/nara/identity/characters.ts",
   "src/nara/view/personal-entries.ts",
   "src/nara/services/friends/limits.ts",
   "src/nara/services/dreams/places.ts",

@@ -66,7 +66,7 @@ test("a shared link also shows a nara that is asleep", async ({ page, browser })
   await newcomer.goto(`${server.url}/embed/${asleep}`);
   await expect(newcomer.getByText("asleep")).toBeVisible();
   await newcomer.goto(`${server.url}/nara/${asleep}`);
-  await expect(sheet(newcomer).getByText("It's asleep right now.")).toBeVisible();
+  await expect(sheet(newcomer).getByText("Asleep right now.")).toBeVisible();
   await newcomer.close();
 });
 

@@ -36,7 +36,7 @@ test("a newcomer accepts a link, and the two play a game", async ({ browser }) =
 
   const ben = await newPhone(browser, "no-preference");
   await ben.goto(link);
-  await expect(ben.getByText(`${anaName} wants to be your friend.`)).toBeVisible();
+  await expect(ben.getByText(`Ana ${anaName} wants to be your friend.`)).toBeVisible();
   await ben.emulateMedia({ reducedMotion: "reduce", colorScheme: "dark" });
   await ben.getByLabel("Your name").fill("Ben");
   expect(await complaintsOf(ben)).toEqual([]);
@@ -57,7 +57,7 @@ test("a newcomer accepts a link, and the two play a game", async ({ browser }) =
   await expect(ana.getByText("Ben's turn.")).toBeVisible();
 
   await openView(ben, `/nara/${anaName}/game`);
-  await expect(ben.getByText("Ana has picked a hand. Your turn.")).toBeVisible();
+  await expect(ben.getByText("Ana has made a move. Your turn.")).toBeVisible();
   await button(ben, "Paper").click();
   await expect(ana.getByText("Ben's paper wraps your rock. Ben leads 1–0.")).toBeVisible();
   await button(ana, "Rock").click();

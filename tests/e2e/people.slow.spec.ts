@@ -55,7 +55,7 @@ test("people come before residents, by their nicknames", async ({ browser }) => 
 
   const first = latestEvents(mochi).first();
   await expect(first).toContainText("Ben teases you", { timeout: 60_000 });
-  await expect(first).not.toContainText("all by itself");
+  await expect(first).not.toContainText("unprompted");
   await expect(latestEvents(mochi)).toHaveCount(3);
   await first.getByRole("link").click();
   await expect(mochi.getByRole("dialog", { name: "Ben zebra-2" })).toBeVisible();
@@ -81,6 +81,6 @@ test("a tease that my nara made by itself is told as its own idea", async ({ pag
   await storeValue(page, "last visit", lastVisit);
   await visitAfterBirth(page, server.url);
   await expect(page.getByRole("region", { name: "Diary" })).toContainText(
-    "zebra-1 teases fox all by itself: “boo”",
+    "zebra-1 teases fox unprompted: “boo”",
   );
 });

@@ -69,7 +69,7 @@ test(
       await app.screenshot({ path: testInfo.outputPath(`offline-${width}.png`), fullPage: true });
     }
     await neighbourLink(app, neighbour).click();
-    await expect(app.getByRole("dialog")).toContainText("You saw it on your last visit");
+    await expect(app.getByRole("dialog")).toContainText("Seen on your last visit");
   },
 );
 

@@ -31,7 +31,7 @@ test("on the second day Pim leaves a present, which stays on Pim's profile", asy
   const pim = residents.getByRole("link", { name: "Pim" });
   const profile = page.getByRole("dialog", { name: "Pim" });
   await pim.click();
-  await expect(profile).toContainText("You've met on 1 day.");
+  await expect(profile).toContainText("You've only just met.");
   await page.keyboard.press("Escape");
 
   await navigateTo(page, "Home");

@@ -97,3 +97,15 @@ test("the first seven guides have characters, and a stranger with such a nicknam
   expect(seen("resident-7")).toMatchObject({ character: undefined, nickname: "" });
   expect(seen("mallory")).toMatchObject({ character: undefined, nickname: "Pim" });
 });
+
+test("residents that only gossip know a visitor by its tunnel", async () => {
+  const { clock, join, openPage, actions } = await openLivelyVillage({
+    transport: "gossip",
+    hasTunnel: (name) => name === "vera",
+  });
+  join("gopher");
+  openPage("vera");
+  await clock.pass({ minutes: 10 });
+  expect(actions.map(({ subject }) => subject)).toContain("vera");
+  expect(actions.map(({ subject }) => subject)).not.toContain("gopher");
+});

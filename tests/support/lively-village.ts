@@ -21,15 +21,18 @@ export interface ResidentAction {
   readonly topic: unknown;
 }
 
-interface LivelyVillageOptions extends Partial<Pick<TroupeDeps, "isQuiet" | "usesServer">> {
+interface LivelyVillageOptions
+  extends Partial<Pick<TroupeDeps, "isQuiet" | "usesServer" | "hasTunnel">> {
   readonly residentCount?: number;
+  /** Of the residents. */
+  readonly transport?: "gossip";
 }
 
 /** The host of a nara that residents entertain. */
 export const browserHost = { ...unknownHost, badges: { ...unknownHost.badges, browser: true } };
 
 export async function openLivelyVillage(options: LivelyVillageOptions = {}) {
-  const { residentCount = 3, ...deps } = options;
+  const { residentCount = 3, transport, ...deps } = options;
   const network = createNetwork({ meshLatencyMs: 5, crypto: createSimulatedCrypto() });
   const { clock } = network;
   const guides = Array.from({ length: residentCount }, (_, index) => ({
@@ -44,7 +47,7 @@ export async function openLivelyVillage(options: LivelyVillageOptions = {}) {
 
   const actions: ResidentAction[] = [];
   const residents = guides.map(({ name: actor }) => {
-    const nara = join(actor);
+    const nara = join(actor, transport && { transport });
     const record =
       <Rest extends unknown[], Result extends { ok: boolean }>(
         type: ResidentAction["type"],

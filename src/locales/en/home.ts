@@ -91,7 +91,7 @@ export const diary = {
   },
   quoted: (words: string) => `“${words}”`,
   /** The nara of a person has teased by itself. */
-  ownIdea: (joke: string) => `all by itself: ${joke}`,
+  ownIdea: (joke: string) => `unprompted: ${joke}`,
   postcardHome: "your postcard is back",
   postcardFrom: (name: string) => `a postcard from ${name}`,
   /** A game of the album reads like one that the nara remembers. */

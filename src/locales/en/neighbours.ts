@@ -80,8 +80,8 @@ export const profile = {
   impostor: "Another nara tried to use this name. Yours is ignoring the impostor.",
   livesElsewhere: "It lives in another village.",
   notMet: "You haven't met yet.",
-  asleep: "It's asleep right now.",
-  lastVisit: (ago: string) => `You saw it on your last visit, ${ago}.`,
+  asleep: "Asleep right now.",
+  lastVisit: (ago: string) => `Seen on your last visit, ${ago}.`,
 };
 
 /** How a nara lives. */
@@ -133,7 +133,7 @@ export const games = {
   },
   score: ({ won, lost, drawn }: Score) => `This visit: ${won} won, ${lost} lost, ${drawn} drawn.`,
   turns: {
-    "my turn": (name: string) => `${name} has picked a hand. Your turn.`,
+    "my turn": (name: string) => `${name} has made a move. Your turn.`,
     "their turn": (name: string) => `${name}'s turn.`,
   },
   turnNotes: { "my turn": "your turn", "their turn": "their turn" },

@@ -50,7 +50,7 @@ export const scene = {
     missing: (actor: Who) => `no one's heard from ${named(actor)} in a while`,
     tease: (actor: Who, target: Who) => `${says(actor, "tease")} ${named(target)}`,
     /** The nara of a person has teased by itself. */
-    ownIdea: (actor: string, target: Who) => `${actor} teases ${named(target)}, all by itself`,
+    ownIdea: (actor: string, target: Who) => `${actor} teases ${named(target)}, unprompted`,
     wave: (actor: Who, target: Who) => `${says(actor, "wave")} at ${named(target)}`,
     stamp: (actor: Who, target: Who) => `${says(actor, "answer")} ${owned(target)} postcard`,
     "postcard-hop": (actor: Who, target: Who) =>
@@ -287,7 +287,7 @@ export const jokes = {
     "you ironed a leaf. we all saw",
     "when you're cross, you look like a cushion",
     "you asked the river to wait a moment",
-    "i missed you. my next pebble won't",
+    "i aimed that pebble at your shadow. mostly",
     "your snowman was a puddle from the start",
     "you read the map upside down and arrived",
     "a hen sat on you and you said nothing",

@@ -12,7 +12,7 @@ export const inviting: typeof english.inviting = {
   makeNew: "Crear una invitación",
   qrCode: "Código QR de la invitación",
   send: "Compartir enlace",
-  message: (name) => `${name} quiere ser tu amigo en nara.`,
+  message: (name) => `${name} te ofrece su amistad en nara.`,
   link: "Enlace de invitación",
   validUntil: (time) => `Quien tenga este enlace puede aceptar hasta el ${time}.`,
   accepted: (count) => (count === 1 ? "1 persona ha aceptado." : `${count} personas han aceptado.`),
@@ -23,7 +23,7 @@ export const inviting: typeof english.inviting = {
   invitation: "Invitación",
   paste: "Pega el enlace o el mensaje entero en el que venía.",
   opening: "Abriendo la invitación…",
-  wantsToBeFriends: (name) => [name, " quiere ser tu amigo."],
+  wantsToBeFriends: (name) => [name, " te ofrece su amistad."],
   whatIsThis:
     "Un nara es una criaturita que vive en una página web, y ahora tú también tienes uno.",
   whatFriendsDo: "Los amigos pueden enviarse cartas privadas, aunque el otro no esté.",

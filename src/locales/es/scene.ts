@@ -276,7 +276,7 @@ export const jokes: typeof english.jokes = {
     "planchaste una hoja. todos lo vimos",
     "cuando te enfadas pareces un cojín",
     "le pediste al río que esperara un momento",
-    "te eché de menos. y ahora, una piedrita",
+    "esa piedrita era para tu sombra. más o menos",
     "tu muñeco de nieve nació siendo charco",
     "leíste el mapa al revés y llegaste",
     "una gallina te empolló y no dijiste nada",

@@ -181,6 +181,7 @@ function runVillage(parts: OwnResidentsParts, run: VillageRun): Residents {
     residents: () => residents.joined(),
     isQuiet: () => isQuiet(options.manners, minuteOfDay()),
     usesServer: (name) => hasOwnPlaza || usesServer(name),
+    hasTunnel: (name) => relay?.hasVisitor(name) ?? false,
   });
   const welcome = createWelcome(troupe);
   const looks = parts.embeddedNaras.answerFor(village);

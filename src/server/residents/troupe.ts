@@ -17,7 +17,7 @@ import { newestFirst } from "../../nara/events/time-order.ts";
 import { type CharacterId, findCharacter } from "../../nara/identity/characters.ts";
 import { browserBadge } from "../../nara/identity/flair.ts";
 import type { Nara } from "../../nara/nara.ts";
-import { isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
+import { hasToldStatus, isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
 import { canCall } from "../../nara/neighbours/reachable.ts";
 
 export type Entertainer = Pick<
@@ -36,6 +36,8 @@ export interface TroupeDeps {
   isQuiet(): boolean;
   /** On a joined plaza, some browser naras belong to other servers. By default, none does. */
   usesServer?(name: string): boolean;
+  /** Whether a nara has a tunnel to this server, which Go naras never have. By default, none does. */
+  hasTunnel?(name: string): boolean;
 }
 
 export interface Troupe extends Pick<TroupeDeps, "clock" | "random"> {
@@ -57,13 +59,15 @@ const repeatAfterMs = 1_800_000;
 const maxHeardLines = 5000;
 
 export function createTroupe(deps: TroupeDeps): Troupe {
-  const { clock, random, roster, usesServer = () => true } = deps;
+  const { clock, random, roster, usesServer = () => true, hasTunnel = () => false } = deps;
   const lastSaidMs = new Map<string, number>();
   const lastHeardMs = new Map<string, number>();
 
   const available = () => (deps.isQuiet() ? [] : shuffled(deps.residents(), random));
-  const isVisitor = ({ name, status }: Neighbour): boolean =>
-    status.flair.includes(browserBadge) && usesServer(name);
+  /** Residents that only gossip receive no Status, and so no flair. They go by the tunnel. */
+  const isVisitor = (nara: Neighbour): boolean =>
+    (hasToldStatus(nara) ? nara.status.flair.includes(browserBadge) : hasTunnel(nara.name)) &&
+    usesServer(nara.name);
   const visitors = (): readonly string[] =>
     (deps.residents()[0]?.neighbours() ?? [])
       .filter((nara) => isOnline(nara) && isVisitor(nara))

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import { openBrowser, openForbiddingBrowser } from "../testing/memory-page-values.ts";
 import { sampleView } from "../testing/sample-view.ts";
-import { createKnownLooks, maxKnownLooks, rememberedPeople } from "./known-looks.ts";
+import { createKnownLooks, maxKnownLooks, rememberedNaras } from "./known-looks.ts";
 
 const fox: NeighbourView = { ...sampleView(1, 1e12).neighbours[0]!, online: "ONLINE" };
 const beforeNewspaper = (one: NeighbourView): NeighbourView => ({
@@ -24,7 +24,7 @@ test("the sleeping nara of a person keeps its latest nickname, and is still know
   for (const nickname of ["Benny", "Ben"]) remember([{ ...fox, nickname, flair: "💎🪟" }]);
   const asleep = { ...beforeNewspaper(fox), flair: "" };
   expect(createKnownLooks(browser)([asleep])).toMatchObject([{ nickname: "Ben", flair: "🪟" }]);
-  expect(rememberedPeople(browser)).toMatchObject([{ name: asleep.name, nickname: "Ben" }]);
+  expect(rememberedNaras(browser)).toMatchObject([{ name: asleep.name, nickname: "Ben" }]);
 });
 
 test("a nara that this page has never seen online is shown only if its looks are known", () => {
@@ -88,3 +88,16 @@ function browserWith(looksOfFox: unknown) {
   browser.write("known-looks", JSON.stringify(stored));
   return browser;
 }
+
+test("a resident keeps its character while the relay has not named the guides", () => {
+  const browser = openBrowser();
+  createKnownLooks(browser)([{ ...fox, character: "pim", nickname: "Pim" }]);
+  const unconfirmed = { ...fox, character: undefined, nickname: "" };
+  const [known, impostor] = createKnownLooks(browser)([
+    unconfirmed,
+    { ...unconfirmed, publicKey: "other" },
+  ]);
+  expect(known).toMatchObject({ character: "pim", nickname: "Pim" });
+  expect(impostor?.character).toBeUndefined();
+  expect(rememberedNaras(browser)).toMatchObject([{ name: fox.name, character: "pim" }]);
+});

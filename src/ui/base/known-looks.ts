@@ -1,9 +1,12 @@
 /**
  * A nara forgets how its neighbours look when it stops, and their next newspapers may take minutes.
  * The looks follow from the soul and the name, so this browser remembers them by public key and name.
- * It also remembers the nickname and who is a person, because a nara that sleeps cannot tell them.
+ * It also remembers the nickname and who is a person, because a nara that sleeps cannot tell them, and the
+ * characters of residents, which are unknown until the relay has answered.
  */
+
 import * as v from "valibot";
+import { characters } from "../../nara/identity/characters.ts";
 import type { NaraLooks, NeighbourView } from "../../nara/view/view.ts";
 import { browserBadge } from "./names.ts";
 import { type PageValues, parseJson } from "./page-values.ts";
@@ -14,7 +17,10 @@ import { type PageValues, parseJson } from "./page-values.ts";
  */
 export type WithKnownLooks = (neighbours: readonly NeighbourView[]) => readonly NeighbourView[];
 
-type Looks = Pick<NeighbourView, "id" | "aura" | "personality" | "nickname" | "flair">;
+type Looks = Pick<
+  NeighbourView,
+  "id" | "aura" | "personality" | "nickname" | "flair" | "character"
+>;
 
 const storageKey = "known-looks";
 export const maxKnownLooks = 100;
@@ -23,13 +29,13 @@ export const maxKnownLooks = 100;
 export const isCharacterKnown = ({ personality }: Pick<NaraLooks, "personality">): boolean =>
   personality.agreeableness + personality.sociability + personality.chill > 0;
 
-export type RememberedPerson = Looks & { readonly name: string };
+export type RememberedNara = Looks & { readonly name: string };
 
-/** The naras of the people whom this browser has met on earlier visits. My nara may have forgotten them. */
-export const rememberedPeople = (values: PageValues): readonly RememberedPerson[] =>
+/** The people and characters that this browser has met on earlier visits. My nara may have forgotten them. */
+export const rememberedNaras = (values: PageValues): readonly RememberedNara[] =>
   [...parseKnownLooks(readStored(values))]
-    .map(([key, looks]): RememberedPerson => ({ ...JSON.parse(looks), name: nameIn(key) }))
-    .filter(({ flair }) => flair === browserBadge);
+    .map(([key, looks]): RememberedNara => ({ ...JSON.parse(looks), name: nameIn(key) }))
+    .filter(({ flair, character }) => flair === browserBadge || character !== undefined);
 
 const readStored = (values: PageValues): string => values.read(storageKey) ?? "";
 
@@ -57,8 +63,15 @@ export const createKnownLooks = (values: PageValues): WithKnownLooks => {
     values.write(storageKey, JSON.stringify([...known]));
   };
 
-  return (neighbours) => {
+  const withCharacter = (nara: NeighbourView): NeighbourView => {
+    if (nara.character !== undefined) return nara;
+    const { character, nickname = "" }: Partial<Looks> = JSON.parse(known.get(keyOf(nara)) ?? "{}");
+    return character === undefined ? nara : { ...nara, character, nickname };
+  };
+
+  return (current) => {
     readAgain();
+    const neighbours = current.map(withCharacter);
     remember(neighbours);
     const shown = neighbours.flatMap((one) => {
       if (isCharacterKnown(one)) return one;
@@ -73,12 +86,13 @@ export const createKnownLooks = (values: PageValues): WithKnownLooks => {
 
 const keyOf = ({ publicKey, name }: NeighbourView): string => `${publicKey} ${name}`;
 const nameIn = (key: string): string => key.slice(key.indexOf(" ") + 1);
-const looksOf = ({ id, aura, personality, nickname, flair }: Looks): string =>
+const looksOf = ({ id, aura, personality, nickname, flair, character }: Looks): string =>
   JSON.stringify({
     id,
     aura,
     personality,
     ...(flair.includes(browserBadge) && { nickname, flair: browserBadge }),
+    ...(character && { nickname, character }),
   });
 
 const finite = v.pipe(v.number(), v.finite());
@@ -88,6 +102,7 @@ const storedLooks = v.object({
   personality: v.object({ agreeableness: finite, sociability: finite, chill: finite }),
   nickname: v.optional(v.string(), ""),
   flair: v.optional(v.string(), ""),
+  character: v.optional(v.picklist(characters)),
 });
 
 /**
@@ -99,7 +114,7 @@ const parseKnownLooks = (text: string): Map<string, string> => {
   const stored = parseJson(text);
   for (const [key, json] of v.is(v.array(v.array(v.string())), stored) ? stored : []) {
     const looks = v.safeParse(storedLooks, parseJson(json));
-    if (looks.success) known.set(String(key), looksOf(looks.output));
+    if (looks.success) known.set(String(key), looksOf({ character: undefined, ...looks.output }));
   }
   return known;
 };

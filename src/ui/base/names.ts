@@ -69,7 +69,7 @@ export const kindOfNeighbour = (one: Pick<NeighbourView, "isGuide" | "flair">): 
   return one.flair.includes(browserBadge) ? "person" : "resident";
 };
 
-/** @param remembered people from earlier visits. What my nara knows now comes first */
+/** @param remembered naras from earlier visits. What my nara knows now comes first */
 export const createNames = (
   client: {
     readonly view: NaraView;
@@ -92,7 +92,14 @@ export const createNames = (
         })),
         ...remembered
           .filter(({ name }) => ![me, ...neighbours].some((one) => one.name === name))
-          .map(({ name, nickname }) => ({ name, nickname, kind: "person" as const })),
+          .map(
+            ({ name, nickname, character }): Named => ({
+              name,
+              nickname,
+              character,
+              kind: character ? "resident" : "person",
+            }),
+          ),
       ];
     },
     [],

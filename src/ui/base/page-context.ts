@@ -14,7 +14,7 @@ import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Absence } from "./absence.ts";
 import { type Creatures, createCreatures } from "./creatures.ts";
 import { createInstaller, type Installer } from "./installer.ts";
-import { createKnownLooks, type RememberedPerson, rememberedPeople } from "./known-looks.ts";
+import { createKnownLooks, type RememberedNara, rememberedNaras } from "./known-looks.ts";
 import { createLandscapeMotion } from "./landscape-motion.ts";
 import { type LastLooks, readLastLooks } from "./last-looks.ts";
 import { createNames, type NaraNames } from "./names.ts";
@@ -28,7 +28,7 @@ export interface PageContext extends Pick<ResidentLines, "identifyPostcard"> {
   readonly client: NaraClient;
   readonly names: NaraNames;
   readonly catalogue: Catalogue;
-  readonly rememberedPeople: readonly RememberedPerson[];
+  readonly rememberedNaras: readonly RememberedNara[];
   readonly creatures: Creatures;
   /** It outlives the scene, which is rebuilt on each return to Home. */
   readonly recentLines: RecentLines;
@@ -99,14 +99,19 @@ export const createPageContext = (
     document.documentElement.toggleAttribute("data-without-eyes", flags.has("without-eyes")),
   );
   const deviceNow = createClock(window);
-  const people = rememberedPeople(values);
+  const remembered = rememberedNaras(values);
   const client = createNaraClient(host, catalogue.client, createKnownLooks(values));
-  const names = createNames(client, people);
-  const { jokes, identifyPostcard } = loadResidentLines(client, catalogue, names);
+  const names = createNames(client, remembered);
+  const { jokes, identifyPostcard } = loadResidentLines(
+    client,
+    catalogue,
+    names,
+    remembered.some(({ character }) => character !== undefined),
+  );
   return {
     client,
     names,
-    rememberedPeople: people,
+    rememberedNaras: remembered,
     catalogue: { ...catalogue, jokes },
     identifyPostcard,
     creatures: createCreatures(window, createLandscapeMotion(document)),

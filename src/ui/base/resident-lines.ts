@@ -30,18 +30,23 @@ export interface ResidentLines {
   identifyPostcard(card: Pick<CarriedPostcard, "from" | "message">): string | undefined;
 }
 
-/** Also makes the view show the residents' postcards in the page's language, with shown names. */
+/**
+ * Also makes the view show the residents' postcards in the page's language, with shown names.
+ *
+ * @param knowsCharacters from an earlier visit, whose jokes the diary shows even without a connection
+ */
 export function loadResidentLines(
   client: Pick<NaraClient, "host" | "view" | "translatePostcards">,
   { language, jokes }: Catalogue,
   { shownName }: Pick<NaraNames, "shownName">,
+  knowsCharacters: boolean,
 ): ResidentLines {
   const [lines, setLines] = createSignal<LinesWithOriginal>();
   const areNeeded = createMemo((wereNeeded) => {
     const host = client.host();
     // The villages of websites have no characters.
     const isAtHome = host.status === "running" && !host.village;
-    return wereNeeded || (isAtHome && client.view.neighbours.length > 0);
+    return wereNeeded || (isAtHome && (knowsCharacters || client.view.neighbours.length > 0));
   }, false);
   createEffect(() => {
     if (!areNeeded()) return;

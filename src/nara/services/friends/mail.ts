@@ -79,6 +79,13 @@ const mailSchema = v.object({
 });
 export type Mail = v.InferOutput<typeof mailSchema> & { readonly sequence: number };
 
+/**
+ * A reply in a game is sent as an `answer`. A cached page of version 0.2 would discard a `move`, and both
+ * friends would then wait for each other.
+ */
+export const toWireContent = (content: Mail["content"]) =>
+  content.type === "move" && content.game !== undefined ? { ...content, type: "answer" } : content;
+
 /** Sanitises the text of a letter. Returns undefined if the mail is malformed. */
 export function parseMail(json: string): Mail | undefined {
   const mail = parseJsonAs(mailSchema, json);

@@ -24,7 +24,7 @@ import {
 } from "./conversations.ts";
 import { isOnlineHere } from "./far-friends.ts";
 import { ticketOf } from "./invitation.ts";
-import { directMail, type Mail, type NaraCard, newToken, noticeOf } from "./mail.ts";
+import { directMail, type Mail, type NaraCard, newToken, noticeOf, toWireContent } from "./mail.ts";
 import type { Mailbox } from "./mailbox.ts";
 
 export interface MailOutbox {
@@ -79,7 +79,14 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps): MailOutbox
 
   /** Picks the fields one by one, because a stored message also has local ones. */
   const seal = (toKey: string, { id, atMs, sequence, content }: Outgoing, secret?: string) => {
-    const mail = { id, atMs, sequence, content, secret: secret ?? "", from: deps.myCard() };
+    const mail = {
+      id,
+      atMs,
+      sequence,
+      content: toWireContent(content),
+      secret: secret ?? "",
+      from: deps.myCard(),
+    };
     return nara.airmail.seal(toKey, JSON.stringify(mail));
   };
 

@@ -184,8 +184,10 @@ export function createSocial(parts: SocialParts) {
         return;
       // Without a Status, the target may be a browser nara. The tease then waits for its first newspaper.
       const isIdentified = hasToldStatus(after);
-      const chooseReason =
-        isIdentified && !isExpectedToStayOnline(after) ? randomTeaseReason : teaseReason;
+      const isBrowserNara = isIdentified && !isExpectedToStayOnline(after);
+      // Residents tease their visitors only with the jokes of their characters (server/residents/troupe.ts).
+      if (isBrowserNara && nara.trust.tierOf(me.name) === "guide") return;
+      const chooseReason = isBrowserNara ? randomTeaseReason : teaseReason;
       const reason = chooseReason(parts.teaser, occasionFor(before, after));
       if (reason === undefined || isRepeatedRemark(reason, after)) return;
       lastTeaseMs = nowMs;

@@ -29,10 +29,10 @@ export const Face = (props: {
   /** Overrides the name, which two friends may share. */
   readonly looks?: CreatureLooks | undefined;
 }) => {
-  const { client, rememberedPeople } = usePage();
+  const { client, rememberedNaras } = usePage();
   const looks = (): CreatureLooks | undefined =>
     props.looks ??
-    [client.view.me, ...client.view.neighbours, ...rememberedPeople].find(
+    [client.view.me, ...client.view.neighbours, ...rememberedNaras].find(
       ({ name }) => name === props.name,
     );
   return (

@@ -106,6 +106,9 @@ export function createDreamViews(texts: DreamTexts) {
           <figcaption>
             <p class="dream-caption">{caption()}</p>
             <p class="dream-note">{props.note ?? date()}</p>
+            <button type="button" class="link" onClick={() => void share()}>
+              {labels.share}
+            </button>
           </figcaption>
         </figure>
         <div class="dream-buttons">
@@ -122,9 +125,6 @@ export function createDreamViews(texts: DreamTexts) {
               {labels.otherFriends}
             </button>
           </Show>
-          <button type="button" onClick={() => void share()}>
-            {labels.share}
-          </button>
         </div>
         <Answer answer={answer} />
       </div>

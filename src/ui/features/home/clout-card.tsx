@@ -8,8 +8,10 @@ export const CloutCard = () => {
   const texts = useTexts("clout");
   const value = (): string => (view.clout ? withSign(view.clout.points).replace("+", "") : "…");
   const gain = (): string => {
-    const latest = view.clout?.gain;
-    return latest ? `${withSign(latest.points)} ${texts.causes[latest.cause]}` : "";
+    const { gain: latest, points = 0 } = view.clout ?? {};
+    // Clout fades, and a gain above the total would look like a mistake.
+    const isShown = latest && Math.round(10 * latest.points) <= Math.round(10 * points);
+    return isShown ? `${withSign(latest.points)} ${texts.causes[latest.cause]}` : "";
   };
   return (
     <Link view="clout" class="fact clout-card">

@@ -44,7 +44,7 @@ export const Hero = (props: {
         <p class="identity">{common.character(me.personality).join(", ")}</p>
         <InTurn isFirst>
           <Show when={!isBeingBorn()}>
-            <Scene area={hero} onMood={setMood} />
+            <Scene area={hero} onMood={setMood} isPaused={props.sleep !== undefined} />
           </Show>
         </InTurn>
       </div>

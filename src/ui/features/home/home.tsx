@@ -16,7 +16,7 @@ import { InstallOffer } from "./install/install-offer.tsx";
 import { NameQuestion } from "./name-question.tsx";
 import { NotificationOffer } from "./notification-offer.tsx";
 import { PlazaNotice } from "./plaza-notice.tsx";
-import { RecoveryNotices } from "./recovery-notices.tsx";
+import { RecoveryOffer, SignInLink } from "./recovery-notices.tsx";
 import { UndoNotice } from "./undo-notice.tsx";
 
 export const Home = () => {
@@ -49,7 +49,6 @@ export const Home = () => {
             <CloutCard />
           </div>
           <div class="notices">
-            <NameQuestion />
             <LetterCard />
             <PresentAtDoor />
             <PlazaNotice />
@@ -60,11 +59,15 @@ export const Home = () => {
               </p>
             </Show>
             <Requests requests={client.view.friends.requests.slice(-1)} />
-            <NapOfferSlot onSleepChange={setNapping} />
             <UndoNotice />
-            <NotificationOffer />
-            <RecoveryNotices />
-            <InstallOffer />
+            <div class="offers">
+              <NapOfferSlot onSleepChange={setNapping} />
+              <NotificationOffer />
+              <RecoveryOffer />
+              <NameQuestion />
+              <InstallOffer />
+            </div>
+            <SignInLink />
           </div>
         </InTurn>
         <InTurn>

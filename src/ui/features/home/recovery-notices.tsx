@@ -3,10 +3,10 @@ import { createResource, Show } from "solid-js";
 import { Link, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 
-export const RecoveryNotices = () => {
+export const RecoveryOffer = () => {
   const { client } = usePage();
   const { view } = client;
-  const { offer: texts, signIn } = useTexts("devices");
+  const texts = useTexts("devices").offer;
   const { open } = useViews();
   const [isLaterDay] = createResource(async () => {
     const visit = await client.ask("last-visit", {});
@@ -22,8 +22,6 @@ export const RecoveryNotices = () => {
     const isDue = view.friends.all.length > 0 || isLaterDay() === true;
     return isUpToDate && isDue && !isOfferClosed && !hasLink && passkeys === 0;
   };
-  // A device that has just signed in has no user data until its first sync ends.
-  const isNewborn = (): boolean => !view.sync.hasUserData && view.sync.state !== "syncing";
   // If this cannot be stored, the offer stays, and the storage notice says why.
   const close = (): void => void client.ask("closeRecoveryOffer", []);
   const accept = (): void => {
@@ -32,25 +30,32 @@ export const RecoveryNotices = () => {
     else open("recovery");
   };
   return (
-    <>
-      <Show when={isOffered()}>
-        <p class="notice">
-          {texts.why}{" "}
-          <button type="button" class="link" onClick={accept}>
-            {isLocalOnly() ? texts.saveBackup : texts.setUp}
-          </button>{" "}
-          <button type="button" class="link" onClick={close}>
-            {texts.decline}
-          </button>
-        </p>
-      </Show>
-      <Show when={isNewborn()}>
-        <p class="notice sign-in-offer">
-          <Link view="signIn" class="link">
-            {signIn.title}
-          </Link>
-        </p>
-      </Show>
-    </>
+    <Show when={isOffered()}>
+      <p class="notice">
+        {texts.why}{" "}
+        <button type="button" class="link" onClick={accept}>
+          {isLocalOnly() ? texts.saveBackup : texts.setUp}
+        </button>{" "}
+        <button type="button" class="link" onClick={close}>
+          {texts.decline}
+        </button>
+      </p>
+    </Show>
+  );
+};
+
+export const SignInLink = () => {
+  const { sync } = usePage().client.view;
+  const { signIn } = useTexts("devices");
+  // A device that has just signed in has no user data until its first sync ends.
+  const isNewborn = (): boolean => !sync.hasUserData && sync.state !== "syncing";
+  return (
+    <Show when={isNewborn()}>
+      <p class="sign-in-offer">
+        <Link view="signIn" class="link">
+          {signIn.title}
+        </Link>
+      </p>
+    </Show>
   );
 };

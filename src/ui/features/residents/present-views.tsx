@@ -113,6 +113,8 @@ export const PresentSlots = (props: WithStories) => {
       .flatMap((giver) => giver.presents.map((present) => ({ giver, ...present })))
       .sort((first, second) => first.dueAtDays - second.dueAtDays),
   );
+  const isOpenedOrNext = ({ giver, part }: ReturnType<typeof slots>[number]): boolean =>
+    giver.presents.slice(0, part).every(({ state }) => state === "opened");
   const openedCount = () => slots().filter(({ state }) => state === "opened").length;
   return (
     <Show when={slots().length > 0}>
@@ -121,7 +123,7 @@ export const PresentSlots = (props: WithStories) => {
           {presents.title} <small>{presents.count(openedCount(), slots().length)}</small>
         </h3>
         <ul class="slots">
-          <For each={slots()}>
+          <For each={slots().filter(isOpenedOrNext)}>
             {({ giver, part, state }) => (
               <Show
                 when={state === "opened"}

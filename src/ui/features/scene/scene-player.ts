@@ -44,6 +44,8 @@ export interface ScenePlayerParts {
   /** Whether a person is behind this neighbour. What people do is played at once. */
   isPerson(name: string): boolean;
   onScene(news: readonly News[]): void;
+  /** Reactive. While it is true, neighbours come and go, but nothing is played. */
+  isPaused?(): boolean;
   /** Played while nothing happens. News ends it, unless it `goesFirst`. */
   readonly idleAnimation?: {
     atMs(): number;
@@ -106,7 +108,9 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     const more = regulars()
       .filter((one) => !present.has(one.name) && isOnline(one))
       .map(({ name }) => name)
-      .filter((name) => !(parts.waitsForOwnScene(name) && queue.hasNewsOf(name)))
+      .filter(
+        (name) => parts.isPaused?.() || !(parts.waitsForOwnScene(name) && queue.hasNewsOf(name)),
+      )
       .slice(0, Math.max(0, places() - present.size));
     if (here.length < cast().length) castBefore = cast();
     if (more.length > 0 || present.size > here.length || here.length < cast().length)
@@ -161,6 +165,11 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
       if (stage !== undefined) end();
       return;
     }
+    if (parts.isPaused?.()) {
+      end();
+      updateCast();
+      return;
+    }
     const crowd = idleAnimation?.goesFirst() ? undefined : queue.next(client.nowMs());
     if (crowd?.[0] !== undefined) {
       start(crowd, sceneOf(crowd[0]).lastsMs);
@@ -196,6 +205,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     // Regulars also come and go without news.
     regulars();
     friends();
+    parts.isPaused?.();
     // Inside an effect, neighbours that come to the stage would not be drawn before the scene begins.
     queueMicrotask(continueQueue);
   });

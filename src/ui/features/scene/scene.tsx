@@ -36,6 +36,8 @@ interface SceneProps {
   readonly area: HTMLElement;
   /** Called with the mood of my nara between scenes. */
   readonly onMood: (mood: Mood) => void;
+  /** No scene is played while my nara naps or shows its dream. */
+  readonly isPaused: boolean;
 }
 
 export const Scene = (props: SceneProps) => {
@@ -125,6 +127,7 @@ export const Scene = (props: SceneProps) => {
     keptName: (): string => (friends().length === 0 && onHill().find(isPerson)) || "",
     isPerson,
     onScene,
+    isPaused: () => props.isPaused,
     idleAnimation: {
       atMs: () => habitAtMs,
       goesFirst: () => client.nowMs() < newsWaitsUntilMs,

@@ -45,7 +45,7 @@ test("each language has its own grammar for my nara", () => {
   expect(tease("fox", me)).toEqual(["fox teases you", "fox te hace una broma"]);
   expect(tease(me, "fox")).toEqual(["you tease fox", "le haces una broma a fox"]);
   expect(tease(me, "fox", true)).toEqual([
-    `${me} teases fox, all by itself`,
+    `${me} teases fox, unprompted`,
     `${me} le hace una broma a fox, por su cuenta`,
   ]);
   expect(sentences({ ...base, type: "stamp", target: me, stamp: "🌸" })).toEqual([

@@ -63,8 +63,8 @@ test("a tease that the nara of a person made by itself is told as its own idea",
       tease(2, "ben", "mochi", true),
     ]),
   ).toEqual([
-    "mochi teases owl / all by itself: “boo”",
-    "ben teases you / all by itself: “boo”",
+    "mochi teases owl / unprompted: “boo”",
+    "ben teases you / unprompted: “boo”",
     "you tease owl / “boo”",
   ]);
 });

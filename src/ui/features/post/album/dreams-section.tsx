@@ -1,10 +1,12 @@
-/** One slot for each place: first those with dreams, in the order of their discovery, and then hints. */
+/** The places that were dreamed of, in the order of their discovery, followed by hints about some others. */
 import { createMemo, For, Show } from "solid-js";
 import { isPlace, placeNames, places } from "../../../../nara/services/dreams/places.ts";
 import { askNara } from "../../../base/ask-nara.ts";
 import { usePage } from "../../../base/page-context.ts";
 import type { DreamViews } from "../../dreams/dream-views.tsx";
 import { AlbumSection, EmptySlot, Slot } from "./slot.tsx";
+
+const maxEmptySlots = 9;
 
 export const DreamsSection = ({ views }: { readonly views: DreamViews }) => {
   const { client, catalogue } = usePage();
@@ -34,7 +36,7 @@ export const DreamsSection = ({ views }: { readonly views: DreamViews }) => {
             </Slot>
           )}
         </For>
-        <For each={placeNames.filter((place) => !found().includes(place))}>
+        <For each={placeNames.filter((place) => !found().includes(place)).slice(0, maxEmptySlots)}>
           {(place) => (
             <EmptySlot>
               <Show
