@@ -42,8 +42,12 @@ export async function openLivelyVillage(options: LivelyVillageOptions = {}) {
     ),
   }));
   let addressCount = 0;
-  const join = (name: string, extra: Parameters<typeof network.join>[1] = {}): Nara =>
-    network.join(name, { meshIp: `100.64.0.${++addressCount}`, guides, ...extra });
+  const join = (name: string, extra: Parameters<typeof network.join>[1] = {}): Nara => {
+    const meshIp = `100.64.0.${++addressCount}`;
+    const nara = network.join(name, { meshIp, guides, ...extra });
+    network.mesh.list({ name, publicKey: nara.runtime.me.publicKey, meshIp });
+    return nara;
+  };
 
   const actions: ResidentAction[] = [];
   const residents = guides.map(({ name: actor }) => {
