@@ -26,6 +26,7 @@ for (const viewport of [
     await visitAfterBirth(page, server.url);
     await skipNameQuestion(page);
     await page.reload();
+    await expect(page.locator(".install-offer")).toBeAttached();
     const events = page.locator(".latest-events").getByRole("listitem");
     await expect(events).toHaveCount(3, { timeout: 60_000 });
     const parts = [
@@ -33,7 +34,8 @@ for (const viewport of [
       page.getByRole("heading", { level: 1 }),
       page.getByRole("link", { name: /^Aura \w+/ }),
       page.getByRole("link", { name: /^Clout/ }),
-      page.locator(".install-offer"),
+      // After half a minute, the offer of a nap takes its place.
+      page.locator(".offers"),
       page.locator(".latest-events"),
       page.getByRole("navigation"),
     ];

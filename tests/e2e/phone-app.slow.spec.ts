@@ -16,7 +16,6 @@ import {
   naraNameOn,
   neighbourLink,
   openView,
-  shortName,
   visit,
   visitAfterBirth,
 } from "./support/nara-page.ts";
@@ -128,7 +127,7 @@ test("an update reloads all tabs, and the nara keeps its memories", { tag: "@cor
   // The neighbour lived on the old server, so the nara has not met it since.
   await openView(page, "/under-the-hood/events");
   const memories = page.getByRole("region", { name: "Events, newest first" });
-  await expect(memories.getByText(shortName(update.neighbour)).first()).toBeVisible();
+  await expect(memories.getByText("Pim").first()).toBeVisible();
   await update.stop();
 });
 
@@ -214,7 +213,7 @@ async function openBeforeUpdate() {
   const server = await startServer(...port, "--residents", "1");
   const page = await browser.newPage();
   const name = await visitAfterBirth(page, server.url);
-  const neighbour = await firstNeighbourName(page);
+  await expect(page.getByRole("link", { name: "Pim" }).first()).toBeVisible();
   await page.evaluate(() => navigator.serviceWorker.ready);
   await server.stop();
 
@@ -227,5 +226,5 @@ async function openBeforeUpdate() {
     await nextServer.stop();
     rmSync(nextBuild, { recursive: true });
   };
-  return { page, name, neighbour, url: server.url, stop };
+  return { page, name, url: server.url, stop };
 }

@@ -60,7 +60,8 @@ export function startDailyLife(troupe: Troupe, welcome: Pick<Welcomer, "isWelcom
     // A visitor's postcard does not wait for its place in the routine.
     if (await answerPostcard(troupe, turn, (writer) => audience.includes(writer))) return;
     const action = routine[turnCount++ % routine.length];
-    if (!(await action?.(troupe, turn))) await waveAtResident(troupe, turn);
+    if ((await action?.(troupe, turn)) || (await troupe.teaseResident(witnesses))) return;
+    await waveAtResident(troupe, turn);
   };
 
   const schedule = (): Cancel =>

@@ -69,7 +69,8 @@ export function createWelcome(troupe: Troupe): Welcomer {
     };
     const actions: Readonly<Record<WelcomeAction, () => unknown>> = {
       tease: () => troupe.teaseVisitor(visitor, [visitor]),
-      postcard: () => troupe.sendGreeting(occasion, visitor),
+      postcard: async () =>
+        (await troupe.sendGreeting(occasion, visitor)) || troupe.teaseResident([visitor]),
       wave: () => nextGreeter()?.wave(visitor),
       banter: () => troupe.teaseResident([visitor]),
     };

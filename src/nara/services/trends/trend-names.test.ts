@@ -45,3 +45,7 @@ test("a nara calls the style that it has started its own", () => {
   expect(left("me")(spanish).text).toBe("dejas tu propio estilo");
   expect(left("acme")(english).text).toBe("you give up acme's style");
 });
+
+test("the line about a trend is about its founder, so that a page can show that nara's name", () => {
+  expect(trendNote("join", { name: "bob-style", emoji: "🎩" }, "alice").about).toBe("bob");
+});

@@ -25,14 +25,16 @@ export const trendNote = (
   step: "join" | "start" | "leave",
   { name, emoji }: Trend,
   myName: string,
-): TimelineNote => ({
-  kind: "trend",
-  about: "",
-  action: step,
-  icon: emoji,
-  words: ({ timeline }) =>
-    timeline.trend[step](name === trendNameOf(myName) ? "" : founderOf(name)),
-});
+): TimelineNote => {
+  const founder = name === trendNameOf(myName) ? "" : founderOf(name);
+  return {
+    kind: "trend",
+    about: founder,
+    action: step,
+    icon: emoji,
+    words: ({ timeline }) => timeline.trend[step](founder),
+  };
+};
 
 /**
  * Whether this can be the name of a trend. It begins with the name of its founder, which must be an

@@ -60,7 +60,11 @@ export const Sentence = (props: SentenceProps) => {
     shown().map((news) =>
       news.type === "tease" ? { ...news, isOwnIdea: isNotableOwnIdea(news, names.kindOf) } : news,
     );
-  const naras = (): readonly string[] => shown().flatMap(narasIn);
+  const naras = (): readonly string[] =>
+    shown().flatMap((news) => [
+      ...narasIn(news),
+      ...(news.type === "trend" && news.words ? [news.words.founder] : []),
+    ]);
   const text = (): string =>
     isOffline()
       ? texts.offline
