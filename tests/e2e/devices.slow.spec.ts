@@ -61,6 +61,8 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
   const link = await test.step("the first friendship offers a passkey", async () => {
     await addAuthenticator(phone);
     await openView(phone, "/");
+    // Home shows one offer at a time, and that of notifications comes first.
+    await button(phone, "No thanks").click();
     await button(phone, "Set up recovery").click();
     await button(phone, "Create a passkey").click();
     await expect(phone.getByText("Your passkey is ready.")).toBeVisible();

@@ -47,6 +47,11 @@ test("a newcomer is offered a nap, and sends its dream to a friend", async ({ pa
   await ben.getByRole("button", { name: "Accept" }).click();
   await page.keyboard.press("Escape");
 
+  // The first friendship brings two other offers, which come first.
+  for (const offer of ["Yes, notify me", "Set up recovery"]) {
+    await expect(page.getByRole("button", { name: offer })).toBeVisible();
+    await page.getByRole("button", { name: "No thanks" }).click();
+  }
   await page.getByRole("button", { name: "Take a nap" }).click({ timeout: 60_000 });
   const dream = page.getByRole("region", { name: "Today's dream" });
   const title = (await dream.getByRole("img").getAttribute("alt")) ?? "";

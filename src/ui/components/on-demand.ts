@@ -19,8 +19,11 @@ export function loadOnDemand<Module>(
   const loadWithTimeout = (): Promise<Module> =>
     new Promise((resolve, reject) => {
       const fail = (): void => reject(new NotLoaded(load));
-      setTimeout(fail, timeoutMs);
-      load().then(resolve, fail);
+      const timer = setTimeout(fail, timeoutMs);
+      // A pending timer would retain the component, with all its nodes.
+      void load()
+        .then(resolve, fail)
+        .finally(() => clearTimeout(timer));
     });
   const [module] = createResource(() => loaded ?? loadWithTimeout());
   return module;

@@ -66,7 +66,7 @@ for (const [how, aheadMs, delayMs] of [
     await frame.getByRole("button", { name: "Say hello" }).click();
     await expect(frame.getByRole("status")).toContainText(/You wave/i);
     await frame.getByRole("button", { name: "Play rock" }).click();
-    await expect(frame.getByRole("status")).toContainText(/your rock|rock and rock/);
+    await expect(frame.getByRole("status")).toContainText(/Your rock|your rock|both chose rock/);
     await server.stop();
     await expect(frame.getByRole("status")).toHaveText("No connection.");
   });

@@ -61,9 +61,9 @@ export const Home = () => {
             <Requests requests={client.view.friends.requests.slice(-1)} />
             <UndoNotice />
             <div class="offers">
-              <NapOfferSlot onSleepChange={setNapping} />
               <NotificationOffer />
               <RecoveryOffer />
+              <NapOfferSlot onSleepChange={setNapping} />
               <NameQuestion />
               <InstallOffer />
             </div>

@@ -23,31 +23,33 @@ export const NameQuestion = () => {
   };
   return (
     <Show when={isNameQuestionOpen(page)}>
-      <form class="notice name-question" onSubmit={save}>
-        <label for="own-name">{texts.question}</label>
-        <div class="field-row">
-          <input
-            id="own-name"
-            ref={field}
-            required
-            dir="auto"
-            maxlength="200"
-            autocomplete="nickname"
-            autocapitalize="words"
-            enterkeyhint="done"
-            placeholder={texts.placeholder}
-          />
-          <button type="submit" class="primary">
-            {texts.done}
-          </button>
-          <button type="button" class="link" onClick={close}>
-            {texts.skip}
-          </button>
-        </div>
-        <Show when={answer.refused()}>
-          <Answer answer={answer} />
-        </Show>
-      </form>
+      <div class="notice name-question">
+        <form onSubmit={save}>
+          <label for="own-name">{texts.question}</label>
+          <div class="field-row">
+            <input
+              id="own-name"
+              ref={field}
+              required
+              dir="auto"
+              maxlength="200"
+              autocomplete="nickname"
+              autocapitalize="words"
+              enterkeyhint="done"
+              placeholder={texts.placeholder}
+            />
+            <button type="submit" class="primary">
+              {texts.done}
+            </button>
+            <button type="button" class="link" onClick={close}>
+              {texts.skip}
+            </button>
+          </div>
+          <Show when={answer.refused()}>
+            <Answer answer={answer} />
+          </Show>
+        </form>
+      </div>
     </Show>
   );
 };
