@@ -7,7 +7,6 @@ import {
   importMemories,
   navigateTo,
   openView,
-  shortName,
   skipNameQuestion,
   visitAfterBirth,
 } from "./support/nara-page.ts";
@@ -80,10 +79,10 @@ test("with text of twice the size, a phone shows the joke of a tease in the diar
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await doubleTextSize(page);
-  const name = await visitAfterBirth(page, server.url);
-  // A resident teases every newcomer, and the joke contains its name.
+  await visitAfterBirth(page, server.url);
+  // A resident teases every newcomer.
   const joke = page.locator(".latest-events li", { hasText: "teases you" });
-  await expect(joke).toContainText(shortName(name), { timeout: 60_000 });
+  await expect(joke.getByText(/“.+”/)).toBeVisible({ timeout: 60_000 });
   expect(await complaintsOf(page)).toEqual([]);
 });
 

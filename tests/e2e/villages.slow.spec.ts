@@ -60,7 +60,7 @@ async function choose(chosen: Page, chooser: Page): Promise<string> {
 
 async function playHand(frame: FrameLocator, hand: string): Promise<void> {
   await frame.getByRole("button", { name: `Play ${hand}` }).click();
-  const result = new RegExp(`your ${hand}|${hand} and ${hand}`);
+  const result = new RegExp(`[Yy]our ${hand}|both chose ${hand}`);
   await expect(frame.getByRole("status")).toContainText(result);
 }
 
@@ -192,7 +192,7 @@ const chooseResident = async (width: number, height: number): Promise<FrameLocat
   website.html += `<style>nara-embed { width: ${width}px; height: ${height}px }</style>`;
   const frame = frameOn(await visit());
   await frame
-    .getByRole("button", { name: /^[a-z]+-[a-z]+$/ })
+    .getByRole("button", { name: /^[A-Z][a-z]+ [A-Z][a-z]+$/ })
     .first()
     .click();
   return frame;
