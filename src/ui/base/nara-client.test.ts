@@ -179,3 +179,17 @@ test("a part of a service that is a list without ids can become shorter", () => 
   });
   expect(client.view).toMatchObject({ guests: ["bob"] });
 });
+
+test("neighbours that arrive with the same default looks get their own copies", () => {
+  const host = createQuietHost();
+  const client = createNaraClient(host, clientTexts);
+  host.say(alive("a"));
+  const aura = { primary: "", secondary: "" };
+  const [fen, lumi] = [sampleNeighbour(8, now), sampleNeighbour(9, now)];
+  const neighbours = byName({ ...fen, aura }, { ...lumi, aura });
+  host.say({ type: "delta", epoch: "a", seq: 1, delta: { neighbours } });
+  // In a browser, the store updates objects in place, so a shared aura would change for both.
+  const [first, second] = client.view.neighbours.slice(-2);
+  expect(first?.aura).toEqual(second?.aura);
+  expect(first?.aura).not.toBe(second?.aura);
+});

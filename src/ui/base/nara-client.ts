@@ -104,11 +104,11 @@ export const createNaraClient = (
   /** If all items keep their places, only the changed ones are written, because a delta changes few. */
   const showList = (name: ViewPartName, key: string, next: Items, before: Items): void => {
     if (next.length < before.length || before.some((item, at) => next[at]?.[key] !== item[key])) {
-      writeView(name, reconcile(next, { key }));
+      writeView(name, reconcile(deepCopy(next), { key }));
       return;
     }
     next.forEach((item, at) => {
-      if (item !== before[at]) writeView(name, at, reconcile(item));
+      if (item !== before[at]) writeView(name, at, reconcile(deepCopy(item)));
     });
   };
 
@@ -128,7 +128,7 @@ export const createNaraClient = (
         );
       const { key } = viewPartOf(name);
       if (isList(part) && isList(partBefore)) showList(name, key, part, partBefore);
-      else writeView(name, reconcile(part, { key }));
+      else writeView(name, reconcile(deepCopy(part), { key }));
     }
   };
 
@@ -226,3 +226,13 @@ export const createNaraClient = (
 
 type Items = readonly Readonly<Record<string, unknown>>[];
 const isList = (part: unknown): part is Items => Array.isArray(part);
+
+/**
+ * The store updates its objects in place, so none may appear in it twice. Unlike `structuredClone`, this
+ * also separates objects that are shared within the value, such as the default aura of new neighbours.
+ */
+function deepCopy(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(deepCopy);
+  if (typeof value !== "object" || value?.constructor !== Object) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, deepCopy(member)]));
+}

@@ -130,8 +130,7 @@ export const createDreams = ({ sync, aura }: DreamsDeps) =>
       const dream = all.find(({ day }) => day === visitDay);
       if (dream === undefined) return { state: all.length === 0 ? "nap" : "nothing" };
       const isNewPlace = all.find(({ place }) => place === dream.place) === dream;
-      // The page updates its view in place, so it must not get the stored object.
-      return { state: "dream", dream: v.parse(dreamSchema, dream), isNewPlace };
+      return { state: "dream", dream, isNewPlace };
     };
 
     /** A command for the day on which the visit began, even after midnight. Without a visit, it does nothing. */

@@ -1,7 +1,6 @@
 /** What a page shows about friends. Times are Unix milliseconds. */
-import * as v from "valibot";
 import { jokeKeyOfReason } from "../../events/joke-keys.ts";
-import { type DreamPicture, dreamPictureSchema } from "../../user-data/dream-picture.ts";
+import type { DreamPicture } from "../../user-data/dream-picture.ts";
 import type { UserData } from "../../user-data/user-data.ts";
 import type { Score } from "../rock-paper-scissors/games-view.ts";
 import {
@@ -132,11 +131,8 @@ export function momentOf(
   const { id, atMs, isMine, content } = message;
   const state = conversations.stateOf(key, message);
   const moment = { id, key, type: content.type, atMs, isMine, state };
-  if (content.type === "letter") {
-    // The page updates its view in place, so each moment gets its own copy.
-    const dream = content.dream && v.parse(dreamPictureSchema, content.dream);
-    return { ...moment, text: content.text, ...(dream && { dream }) };
-  }
+  if (content.type === "letter")
+    return { ...moment, text: content.text, ...(content.dream && { dream: content.dream }) };
   if (content.type === "tease") return { ...moment, text: jokeKeyOfReason("random", id) ?? "" };
   return { ...moment, text: content.type === "move" ? (content.game ?? id) : "" };
 }
@@ -176,7 +172,7 @@ const gameEntry = ({ game, lastMove, score }: GameRecord): GameEntry => ({
 
 export const invitationView = (invitation: Invitation): InvitationView => ({
   code: fullCodeOf(invitation),
-  from: copyOf(invitation.from),
+  from: invitation.from,
   expiresAtMs: invitation.expiresAtMs,
 });
 
@@ -184,13 +180,6 @@ export const invitationView = (invitation: Invitation): InvitationView => ({
 export const ownInvitationView = (invitation: Invitation, mailbox: Mailbox): InvitationView => ({
   ...invitationView(invitation),
   ...(mailbox.state() !== "none" && { code: shortCodeOf(invitation) }),
-});
-
-/** The page updates its view in place, so no two parts of the view may share an object. */
-const copyOf = (card: NaraCard): NaraCard => ({
-  ...card,
-  aura: { ...card.aura },
-  personality: { ...card.personality },
 });
 
 function friendView({ card, sinceMs, secret }: Friend, sources: ViewSources): FriendView {
@@ -208,7 +197,8 @@ function friendView({ card, sinceMs, secret }: Friend, sources: ViewSources): Fr
   const [lastSent] = latestOf(Object.values(mine), 1);
   const lastSentState = lastSent && conversations.stateOf(card.key, lastSent);
   return {
-    ...copyOf({ ...card, aura: far?.aura ?? card.aura }),
+    ...card,
+    aura: far?.aura ?? card.aura,
     sinceMs,
     elsewhere: far === undefined ? null : far.isAwake ? "awake" : "asleep",
     ...(far?.hat && { hat: { ...far.hat } }),

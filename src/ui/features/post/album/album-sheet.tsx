@@ -80,7 +80,11 @@ const SouvenirSlot = (props: { readonly souvenir: Souvenir }) => {
   const isCard = isPostcard(props.souvenir);
   return (
     <Slot
-      title={<PlainNamesIn text={words().title} />}
+      title={
+        <span>
+          <PlainNamesIn text={words().title} />
+        </span>
+      }
       thumbnail={
         <span class="souvenir-thumbnail" classList={{ "postcard-thumbnail": isCard }}>
           <Show when={!isCard}>
