@@ -1,6 +1,7 @@
 /** Runs the server as a program: reads options, prints lines, handles signals and exits. */
 import type { Outcome } from "../nara/base/outcome.ts";
 import type { Log } from "../nara/base/ports.ts";
+import { parseCommandLine, runCommand } from "./admin/cli.ts";
 import { banner } from "./banner.ts";
 import { limits } from "./base/limits.ts";
 import { createLog, jsonLine, oneLine } from "./base/log.ts";
@@ -26,11 +27,15 @@ export interface ProcessPorts {
 export type StartServer = (options: Options, log: Log) => Promise<Outcome<RunningServer>>;
 
 export async function run(ports: ProcessPorts, start: StartServer): Promise<void> {
-  const command = parseOptions(ports.args, ports.environment);
-  if (!command.ok) {
-    ports.printError(`nara-tab: ${oneLine(command.refusal)}`);
-    return ports.exit(1);
-  }
+  const fail = (error: string): void => {
+    ports.printError(`nara-tab: ${oneLine(error)}`);
+    ports.exit(1);
+  };
+  const line = parseCommandLine(ports.args);
+  if (!line.ok) return fail(line.refusal);
+  const { invocation, optionArgs } = line.value;
+  const command = parseOptions(optionArgs, ports.environment);
+  if (!command.ok) return fail(command.refusal);
   if (command.value.type === "print") {
     ports.print(command.value.text);
     return ports.exit(0);
@@ -43,6 +48,10 @@ export async function run(ports: ProcessPorts, start: StartServer): Promise<void
       ? log({ level: "error", service: "server", text })
       : ports.printError(`nara-tab: ${text}`);
   for (const text of warnings) log({ level: "warn", service: "options", text });
+  if (invocation !== undefined) {
+    const result = await runCommand(invocation, options, log, ports.print);
+    return result.ok ? ports.exit(0) : fail(result.refusal);
+  }
 
   let server: RunningServer | undefined;
   let signals = 0;

@@ -5,9 +5,6 @@
 
 import type { Server as HttpsServer } from "node:https";
 import type { Server } from "node:net";
-import { createSystemClock } from "../adapters/clock.ts";
-import { createNodeCrypto, createServerCrypto } from "../adapters/crypto/server-crypto.ts";
-import { createSystemRandom } from "../adapters/random.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Log, Ports } from "../nara/base/ports.ts";
 import type { Identity } from "../nara/identity/identity.ts";
@@ -15,9 +12,7 @@ import type { MemoryProfile } from "../nara/identity/memory-mode.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
 import { createApi } from "./api/api.ts";
 import { openPushNotifier } from "./api/push-notifier.ts";
-import type { ServerContext } from "./base/context.ts";
-import { createWarn } from "./base/log.ts";
-import { createMetrics } from "./base/metrics.ts";
+import { createContext } from "./base/context.ts";
 import { createCensus } from "./cluster/census.ts";
 import { openCluster } from "./cluster/cluster.ts";
 import { watchBlocklist } from "./entry/blocklist.ts";
@@ -259,18 +254,6 @@ async function startParts(
     residents: residents.keys.map(({ name }) => name),
     webApis: webApis.urls,
     dump: residents.dump,
-  };
-}
-
-function createContext(log: Log): ServerContext {
-  const clock = createSystemClock();
-  return {
-    clock,
-    random: createSystemRandom(),
-    crypto: createServerCrypto(createNodeCrypto(clock)),
-    log,
-    warn: createWarn(log, clock.monotonicMs),
-    metrics: createMetrics(),
   };
 }
 

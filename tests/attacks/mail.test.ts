@@ -1,4 +1,5 @@
 /** Strangers and the operator's store against the mail of two friends (docs/explanation/friends.md). */
+
 import { expect, test } from "vitest";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { type ServiceContext, service } from "../../src/nara/runtime/service.ts";
@@ -6,6 +7,7 @@ import { fullCodeOf, parseCode, ticketOf } from "../../src/nara/services/friends
 import { directMail } from "../../src/nara/services/friends/mail.ts";
 import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
 import { limits } from "../../src/server/base/limits.ts";
+import { tables } from "../../src/server/store/tables.ts";
 import { createInspectableStore, searchableText } from "../support/inspectable-store.ts";
 import { createNetwork } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
@@ -34,7 +36,7 @@ async function letterWaits() {
     const response = await during(mallory.server.request("mail.send", { mails }));
     return response.ok ? response.value[0] : response.refusal;
   };
-  const mail = store.table({ name: "mail", ...limits.store.mail });
+  const mail = store.table(tables.mail);
   const secret = parseCode(code)?.secret ?? "";
   return { ...network, store, ben, anaKey, code, secret, mallory, sendToAna, mail };
 }

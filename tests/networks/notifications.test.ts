@@ -1,4 +1,5 @@
 /** Push notifications under virtual time, from a friend's letter to the request at the push service. */
+
 import { createECDH, randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
 import { createSystemRandom } from "../../src/adapters/random.ts";
@@ -14,6 +15,7 @@ import { createMetrics } from "../../src/server/base/metrics.ts";
 import { createDailyQuota } from "../../src/server/store/daily-quota.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
 import { encodeJson } from "../../src/server/store/stored-json.ts";
+import { tables } from "../../src/server/store/tables.ts";
 import { createNetwork } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
@@ -298,7 +300,7 @@ test("a subscription in a mailbox of version 0.2 is used until it is gone", asyn
   const push = JSON.stringify({ ...device("phone"), quietHours: null });
   const mailbox = { senders: [ben.runtime.me.publicKey], tickets: [], muted: [], push };
   await store
-    .table({ name: "mailboxes", ...limits.store.mailboxes })
+    .table(tables.mailboxes)
     .put(ana.runtime.me.publicKey, encodeJson({ name: "ana", month: 0, mailbox }));
   await write();
   await write();

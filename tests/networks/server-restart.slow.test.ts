@@ -1,4 +1,5 @@
 /** What naras believe after their server has restarted with its backup (promises 1 and 5). */
+
 import { expect, test } from "vitest";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
@@ -6,9 +7,9 @@ import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { limits } from "../../src/server/base/limits.ts";
 import { openBackup, type ResidentsBackup } from "../../src/server/residents/backup.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
+import { tables } from "../../src/server/store/tables.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, onlineStates, seedOf } from "../support/network.ts";
 
@@ -41,7 +42,7 @@ function createServer({ names = fourNames, hasGuides = true, isInCluster = false
   };
   return {
     ...{ network, clock, broker, crypto, logged, write },
-    table: store.table({ name: "backup", ...limits.store.backup }),
+    table: store.table(tables.backup),
     async start({ souls = "soul", joining = names.length, staggerMs = 400 } = {}) {
       const keys = keysOf(souls);
       const log = ({ text }: { readonly text: string }) => void logged.push(text);

@@ -1,4 +1,5 @@
 /** One user with several devices (docs/explanation/sync.md). */
+
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { DeviceStore } from "../../src/nara/base/device-store.ts";
@@ -9,6 +10,7 @@ import type { Nara } from "../../src/nara/nara.ts";
 import { messageRecordId, messages } from "../../src/nara/services/friends/conversations.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { limits } from "../../src/server/base/limits.ts";
+import { tables } from "../../src/server/store/tables.ts";
 import { createInspectableStore } from "../support/inspectable-store.ts";
 import type { MemoryServerOptions } from "../support/memory-server.ts";
 import { createNetwork } from "../support/network.ts";
@@ -22,7 +24,7 @@ async function startServer(options: MemoryServerOptions = {}) {
   const network = await startPostNetwork({ ...options, store }, base);
   const { open, done } = network;
   const laptop = createMemoryDevice();
-  const segments = store.table({ name: "segments", ...limits.store.segments });
+  const segments = store.table(tables.segments);
   return {
     ...network,
     store,

@@ -24,6 +24,7 @@ import { dayOf, growthOf } from "../store/daily-quota.ts";
 import { createKeyQueues } from "../store/key-queues.ts";
 import type { Store, WriteResult } from "../store/store.ts";
 import { decodeJson, encodeJson } from "../store/stored-json.ts";
+import { tables } from "../store/tables.ts";
 import type { DirectoryDeps } from "./directory.ts";
 import type { ApiCaller, ApiHandlers, Correspondent } from "./handler.ts";
 import { currentMonth, responseTo } from "./handler.ts";
@@ -74,8 +75,8 @@ export function createMailHandlers(
   deps: MailDeps,
 ): ApiHandlers<Extract<ApiMethod, `mail${string}` | "invitation.read">> {
   const { store, clock, notifications } = deps;
-  const mailboxes = store.table({ name: "mailboxes", ...limits.store.mailboxes });
-  const mails = store.table({ name: "mail", ...limits.store.mail });
+  const mailboxes = store.table(tables.mailboxes);
+  const mails = store.table(tables.mail);
   /** A mutex for each mailbox, because its content is counted before it is changed. */
   const { inOrder } = createKeyQueues();
 

@@ -5,11 +5,13 @@
  * - Only an accepted message starts the hour without further notifications, so a failure suppresses nothing.
  * - Every attempt is charged to the sender's client IP. Retries are in memory, and a restart drops them.
  */
+
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
+import { tables } from "../store/tables.ts";
 import type { ApiHandlers } from "./handler.ts";
 import type { UnseenMail } from "./mail.ts";
 import { createPushSubscriptions, endpointOf } from "./push-subscriptions.ts";
@@ -37,7 +39,7 @@ export async function openPushNotifier(deps: PushNotifierDeps): Promise<PushNoti
   const { clock, store, metrics, random, warn } = deps;
   const client = await openWebPushClient(deps);
   const subscriptions = createPushSubscriptions(store, clock);
-  const notified = store.table({ name: "notified", ...limits.store.notified });
+  const notified = store.table(tables.notified);
   const deliveries = new Map<string, PushDelivery>();
   const nowMs = (): number => msOf(clock.nowNs());
   let isStopped = false;

@@ -2,6 +2,7 @@
  * Stores the push subscriptions of each user in one entry, least recently used first. A subscription that
  * is gone stays as a tombstone until its device replaces it, because browsers keep offering the dead one.
  */
+
 import * as v from "valibot";
 import type { Clock } from "../../nara/base/ports.ts";
 import { parseJsonAs, quietHoursSchema } from "../../nara/base/schemas.ts";
@@ -11,11 +12,11 @@ import {
   type PushDevice,
   pushDeviceSchema,
 } from "../../nara/base/server-api.ts";
-import { limits } from "../base/limits.ts";
 import { growthOf } from "../store/daily-quota.ts";
 import { createKeyQueues } from "../store/key-queues.ts";
 import type { Store, WriteResult } from "../store/store.ts";
 import { decodeJson, encodeJson } from "../store/stored-json.ts";
+import { tables } from "../store/tables.ts";
 import { type ApiCaller, currentMonth } from "./handler.ts";
 
 const entrySchema = v.object({
@@ -29,7 +30,7 @@ export type PushTarget = v.InferOutput<typeof targetSchema>;
 export const endpointOf = ({ subscription }: PushDevice): string => subscription.endpoint;
 
 export function createPushSubscriptions(store: Store, clock: Pick<Clock, "nowNs">) {
-  const table = store.table({ name: "push-subscriptions", ...limits.store.pushSubscriptions });
+  const table = store.table(tables.pushSubscriptions);
   /** A mutex for each user at this server. Compare-and-swap guards against other servers. */
   const { inOrder } = createKeyQueues();
 

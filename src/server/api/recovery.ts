@@ -1,11 +1,12 @@
 /** Stores wrapped souls under the hashes of their recovery keys. Only the creator of an entry may change it. */
+
 import * as v from "valibot";
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
-import { limits } from "../base/limits.ts";
 import { growthOf } from "../store/daily-quota.ts";
 import type { Store } from "../store/store.ts";
 import { decodeJson, encodeJson } from "../store/stored-json.ts";
+import { tables } from "../store/tables.ts";
 import { type ApiHandlers, currentMonth, responseTo } from "./handler.ts";
 
 export interface RecoveryDeps {
@@ -15,8 +16,7 @@ export interface RecoveryDeps {
 
 const entrySchema = v.object({ owner: v.string(), wrappedSoul: v.string(), month: v.number() });
 
-export const recoveryTable = (store: Store) =>
-  store.table({ name: "recovery", ...limits.store.recovery });
+export const recoveryTable = (store: Store) => store.table(tables.recovery);
 
 /** Returns base64, or undefined if there is no such entry. */
 export const readWrappedSoul = async (store: Store, id: string): Promise<string | undefined> =>

@@ -2,6 +2,7 @@
  * A nara that has a mailbox or a synced copy is registered: its name and village are reserved for a year
  * after its last visit. Those of other naras expire much earlier (relay/names.ts, plaza/homes.ts).
  */
+
 import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
@@ -9,6 +10,7 @@ import { limits } from "../base/limits.ts";
 import { growthOf } from "../store/daily-quota.ts";
 import type { Store } from "../store/store.ts";
 import { decodeJson, encodeJson } from "../store/stored-json.ts";
+import { tables } from "../store/tables.ts";
 import type { ApiCaller } from "./handler.ts";
 
 export interface RegistrarDeps {
@@ -28,8 +30,7 @@ const registrationSchema = v.object({
   renewedAtMs: v.number(),
 });
 
-const tableIn = (store: Store) =>
-  store.table({ name: "registrations", ...limits.store.registrations });
+const tableIn = (store: Store) => store.table(tables.registrations);
 
 export const readRegistration = async (store: Store, name: string) =>
   decodeJson(registrationSchema, await tableIn(store).get(name));

@@ -5,12 +5,13 @@
  * A segment is stored before those that it replaces are deleted, which needs a free entry. If the main table
  * is full, an append that does not grow uses the reserve table, so that users can still delete their data.
  */
+
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import { apiLimits } from "../../nara/base/server-api.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { limits } from "../base/limits.ts";
 import { createKeyQueues } from "../store/key-queues.ts";
 import type { Store, WriteResult } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import { type ApiHandlers, responseTo } from "./handler.ts";
 import type { Register } from "./registrations.ts";
 
@@ -22,10 +23,7 @@ export interface SyncDeps {
 type SyncHandlers = ApiHandlers<"sync.list" | "sync.read" | "sync.append">;
 
 export const segmentTables = (store: Store) =>
-  [
-    store.table({ name: "segments", ...limits.store.segments }),
-    store.table({ name: "reserve-segments", ...limits.store.reserveSegments }),
-  ] as const;
+  [store.table(tables.segments), store.table(tables.reserveSegments)] as const;
 
 export function createSyncHandlers({ store, register }: SyncDeps): SyncHandlers {
   const [main, reserve] = segmentTables(store);

@@ -1,4 +1,5 @@
 /** Sends one Web Push message (RFC 8030), encrypted (RFC 8291) and signed (RFC 8292), and interprets the response. */
+
 import * as v from "valibot";
 import { generateRequestDetails, generateVAPIDKeys } from "web-push";
 import { msOf } from "../../nara/base/nanoseconds.ts";
@@ -9,6 +10,7 @@ import type { PushPayload } from "../../shared/push.ts";
 import { limits } from "../base/limits.ts";
 import type { Store } from "../store/store.ts";
 import { decodeJson, encodeJson } from "../store/stored-json.ts";
+import { tables } from "../store/tables.ts";
 import { endpointOf, type PushTarget } from "./push-subscriptions.ts";
 
 export interface PushResponse {
@@ -104,7 +106,7 @@ function ttlMsOf({ quietHours, timeZone }: PushTarget, atMs: number): number {
 
 /** The first start creates them. With new keys, each page subscribes again at its next visit. */
 async function loadVapidKeys(store: Store): Promise<v.InferOutput<typeof keysSchema>> {
-  const table = store.table({ name: "push-keys", ...limits.store.pushKeys });
+  const table = store.table(tables.pushKeys);
   const keys = generateVAPIDKeys();
   // If several servers start together, the first write wins.
   await table.create("vapid", encodeJson(keys));

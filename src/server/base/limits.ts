@@ -247,5 +247,7 @@ export const limits = {
     rendezvous: { keptMs: 5 * minuteMs, maxEntries: 2000 },
     /** Chaus of naras that have just disappeared. */
     chaus: { keptMs: 2 * minuteMs, maxEntries: 10_000 },
+    /** Facts about the store itself, such as its format version. */
+    meta: { keptMs: 3650 * dayMs, maxEntries: 10 },
   },
 };

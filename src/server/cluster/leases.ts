@@ -3,6 +3,7 @@
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { Store } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 
 export interface Lease {
   /** Once this is false, another server may have the lease in a few seconds. It stays false. */
@@ -30,7 +31,7 @@ export function createLeases(
   { clock, random }: Pick<ServerContext, "clock" | "random">,
   store: Store,
 ): Leases {
-  const table = store.table({ name: "leases", ...limits.store.leases });
+  const table = store.table(tables.leases);
   const heldMs = limits.store.leases.keptMs - marginMs;
 
   const hold = (name: string, token: Uint8Array, takenAtMs: number): Lease => {

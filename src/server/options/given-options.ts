@@ -51,6 +51,14 @@ export const usage = (name: OptionName): string => {
 export const variableOf = (name: OptionName): string =>
   `NARA_TAB_${name.toUpperCase().replaceAll("-", "_")}`;
 
+/** Tells `parseArgs` which options take a value. */
+export const argumentTypes = Object.fromEntries(
+  optionRows.map(([name, { value }]) => [
+    name,
+    { type: value === undefined ? "boolean" : "string" } as const,
+  ]),
+);
+
 const isOption = (name: string): name is OptionName => Object.hasOwn(optionTable, name);
 
 function readEnvironment(environment: Environment): GivenOptions {
@@ -73,12 +81,7 @@ function readArguments(args: readonly string[]): Outcome<GivenOptions> {
   // wrong place.
   const { tokens } = parseArgs({
     args: [...args],
-    options: Object.fromEntries(
-      optionRows.map(([name, { value }]) => [
-        name,
-        { type: value === undefined ? "boolean" : "string" },
-      ]),
-    ),
+    options: argumentTypes,
     strict: false,
     tokens: true,
   });

@@ -9,6 +9,7 @@ import { readRegistration } from "../api/registrations.ts";
 import { limits } from "../base/limits.ts";
 import type { Source } from "../entry/source.ts";
 import type { Store } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import type { Seat, Villages } from "./villages.ts";
 
 export interface Homes {
@@ -31,7 +32,7 @@ export interface HomesParts {
 }
 
 export function createHomes({ store, villages, villageSize }: HomesParts): Homes {
-  const table = store.table({ name: "homes", ...limits.store.homes });
+  const table = store.table(tables.homes);
 
   const homeOf: Homes["homeOf"] = async (name) => {
     if (villageSize === undefined) return undefined;

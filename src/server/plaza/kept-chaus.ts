@@ -3,6 +3,7 @@
  * (docs/explanation/hosts.md). A chau belongs to a name and a key. It waits in the store, so that it is
  * also published if the server is killed meanwhile and starts again.
  */
+
 import { nsOfMs } from "../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
@@ -10,6 +11,7 @@ import { encodeSyncEvent } from "../../nara/events/sync-event.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { Store } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import { type Introduction, type NaraKey, readIntroduction } from "./introductions.ts";
 
 export interface KeptChaus {
@@ -44,7 +46,7 @@ export const returnToPlazaMs = 45_000;
 
 export function createKeptChaus(parts: KeptChausParts): KeptChaus {
   const { clock, crypto, village } = parts;
-  const table = parts.store.table({ name: "chaus", ...limits.store.chaus });
+  const table = parts.store.table(tables.chaus);
   const waiting = new Map<string, WaitingChau>();
   const checks = new Set<Promise<void>>();
   let isFlushed = false;

@@ -2,6 +2,7 @@
  * A name belongs to the first key that was proven for it, in all villages and at all servers
  * (docs/reference/tunnel.md §2). It is reserved for a week, and for a year once its nara is registered.
  */
+
 import { LRUCache } from "lru-cache";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
@@ -11,6 +12,7 @@ import { limits } from "../base/limits.ts";
 import type { NaraKey } from "../plaza/introductions.ts";
 import { type DailyQuota, dayOf, growthOf } from "../store/daily-quota.ts";
 import type { Store } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 
 /** Residents pass no `quota`. */
 export interface NameOwners extends Pick<NameOwnersParts, "metKeyOf"> {
@@ -35,7 +37,7 @@ export interface NameOwnersParts {
 
 export function createNameOwners(parts: NameOwnersParts): NameOwners {
   const { store, clock, presentKeyOf, metKeyOf } = parts;
-  const table = store.table({ name: "names", ...limits.store.names });
+  const table = store.table(tables.names);
   const writtenOnDay = new LRUCache<string, number>({ max: limits.server.remembered });
   const today = (): number => dayOf(msOf(clock.nowNs()));
 

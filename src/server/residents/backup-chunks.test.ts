@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
-import { limits } from "../base/limits.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
 import type { Table } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import { createChunkedList } from "./backup-chunks.ts";
 
 const hourMs = 3_600_000;
@@ -11,7 +11,7 @@ const hourMs = 3_600_000;
 /** An item is a time, which may have a padding after it. */
 function openTable() {
   const clock = createVirtualClock();
-  const kept = createMemoryStore(clock).table({ name: "backup", ...limits.store.backup });
+  const kept = createMemoryStore(clock).table(tables.backup);
   const state = { puts: [] as number[], putsLeft: Infinity, canRead: true };
   const table: Table = {
     ...kept,

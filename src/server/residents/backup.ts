@@ -31,8 +31,8 @@ import {
   pinAcquaintance,
 } from "../../nara/trust/acquaintances.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
-import { limits } from "../base/limits.ts";
 import type { Store, Table } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import { createChunkedList } from "./backup-chunks.ts";
 
 export type SavedResident = MemoryOwner & Pick<Nara, "name" | "runtime">;
@@ -74,8 +74,8 @@ export function openBackup(parts: BackupParts): ResidentsBackup {
     parts.log({ level, service: "backup", text });
   // Anybody can cause new villages, so they cannot take the room of the first one. That one opens both tables,
   // because a cluster cannot create a table later while one of its nodes is away.
-  const ofFirst = parts.store.table({ name: "backup", ...limits.store.backup });
-  const ofOthers = parts.store.table({ name: "village-backups", ...limits.store.villageBackups });
+  const ofFirst = parts.store.table(tables.backup);
+  const ofOthers = parts.store.table(tables.villageBackups);
   const [kept, prefix] = village === firstVillage ? [ofFirst, "main"] : [ofOthers, `${village}`];
   let isAbandoned = false;
   const table: Table = {

@@ -17,6 +17,7 @@ import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { Homes } from "../plaza/homes.ts";
 import type { Store, Table } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 
 /** The part of a resident that is asked. */
 export type AskedResident = Pick<Nara, "name" | "neighbour" | "neighbours" | "runtime" | "me">;
@@ -58,10 +59,8 @@ export async function openEmbeddedNaras(
   { store, bus, homes }: EmbeddedNarasParts,
   earlierLines: readonly string[] = [],
 ): Promise<EmbeddedNaras> {
-  const met = openKeptLooks(store.table({ name: "met-looks", ...limits.store.metLooks }));
-  const embedded = openKeptLooks(
-    store.table({ name: "embedded-looks", ...limits.store.embeddedLooks }),
-  );
+  const met = openKeptLooks(store.table(tables.metLooks));
+  const embedded = openKeptLooks(store.table(tables.embeddedLooks));
   for (const nara of earlierLines.flatMap((line) => asleep(line) ?? []))
     if ((await embedded.get(nara.name)) === undefined) await embedded.keep(nara);
 

@@ -4,8 +4,8 @@ import { accept } from "../../nara/base/outcome.ts";
 import type { Clock, Random } from "../../nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
-import { limits } from "../base/limits.ts";
 import type { Store } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import { mintResidents } from "./mint-residents.ts";
 import { lineOfSoul, parseSouls } from "./souls-file.ts";
 
@@ -29,7 +29,7 @@ export async function soulsOfVillage(
   count: number,
   given: readonly Identity[] = [],
 ): Promise<readonly Identity[]> {
-  const table = parts.store.table({ name: "souls", ...limits.store.souls });
+  const table = parts.store.table(tables.souls);
   const key = String(village);
   const stored = await table.get(key);
   const known = stored ? parseSouls(fromUtf8(stored)) : accept(given);

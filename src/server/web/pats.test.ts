@@ -4,6 +4,7 @@ import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { limits } from "../base/limits.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
+import { tables } from "../store/tables.ts";
 import { openPatCounter } from "./pats.ts";
 
 const [ana, ben] = ["203.0.113.7", "198.51.100.9"];
@@ -48,7 +49,7 @@ test("one source cannot fill the table, and others still count when it has reach
 test("the store does not name who has patted whom, and forgets the source after a day", async () => {
   const { clock, store, pats } = startCounting();
   await pats.add("alice", ana);
-  const patters = store.table({ name: "patters", ...limits.store.patters });
+  const patters = store.table(tables.patters);
   const keys = (await patters.list("")).filter((key) => !key.startsWith("secret"));
   const values = await Promise.all(keys.map((key) => patters.get(key)));
   expect([...keys, ...values.map((value) => fromUtf8(value!))].join()).toMatch(

@@ -21,6 +21,7 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
 import { limits } from "../base/limits.ts";
 import type { Store, Table } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import type { WebRoutes } from "./web-routes.ts";
 
 /** Each `key` is the public key of a nara, in Base64. No promise rejects. */
@@ -43,8 +44,8 @@ export interface PatRouteParts {
 }
 
 export function openPatCounter({ clock, random, store }: PatCounterParts): PatCounter {
-  const counts = store.table({ name: "pats", ...limits.store.pats });
-  const patters = store.table({ name: "patters", ...limits.store.patters });
+  const counts = store.table(tables.pats);
+  const patters = store.table(tables.patters);
   const countOf = async (key: string): Promise<number> => Number(await textAt(counts, key)) || 0;
 
   /** Undefined if the store cannot keep it. */

@@ -7,10 +7,12 @@
  * | `PUT /rendezvous/ID` | 201; 409 if the id is taken, 413 if the body is too large, 429 or 503 without capacity |
  * | `GET /rendezvous/ID` | 200 and the body, which is then deleted; 204 if there is none yet |
  */
+
 import { Hono } from "hono";
 import type { Clock } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
 import type { Store } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import { scriptsOnly, type WebRoutes } from "./web-routes.ts";
 
 export interface RendezvousDeps {
@@ -22,8 +24,8 @@ const path = "/rendezvous/:id{[0-9a-f]{64}}";
 const statusOfWrite = { stored: 201, exists: 409, full: 503, failed: 503 } as const;
 
 export function createRendezvous({ clock, store }: RendezvousDeps): WebRoutes {
-  const { keptMs, maxEntries } = limits.store.rendezvous;
-  const table = store.table({ name: "rendezvous", keptMs, maxEntries });
+  const { keptMs, maxEntries } = tables.rendezvous;
+  const table = store.table(tables.rendezvous);
   const routes: WebRoutes = new Hono();
   routes.use(path, scriptsOnly);
   routes.put(path, async ({ req, env, body }) => {
