@@ -6,7 +6,7 @@ import { notifications as es } from "../locales/es/notifications.ts";
 import { firstLanguageIn } from "../locales/language-tags.ts";
 import type { Language } from "../locales/languages.ts";
 import { alwaysEnglish } from "../nara/base/texts.ts";
-import { isMuted, listFriends } from "../nara/services/friends/contacts.ts";
+import { isBlocked, listFriends } from "../nara/services/friends/contacts.ts";
 import { indexConversations } from "../nara/services/friends/conversations.ts";
 import type { NaraCard } from "../nara/services/friends/mail.ts";
 import { createUserData } from "../nara/user-data/user-data.ts";
@@ -70,7 +70,7 @@ export function showNotifications(worker: ServiceWorkerGlobalScope): void {
   });
 }
 
-/** The unmuted friends, each with its number of unread letters. Empty if the database cannot be read. */
+/** The unblocked friends, each with its number of unread letters. Empty if the database cannot be read. */
 async function readFriends(database: Database, publicKey: string) {
   const userData = createUserData({
     publicKey,
@@ -86,7 +86,7 @@ async function readFriends(database: Database, publicKey: string) {
   const conversations = indexConversations(userData);
   if (!(await userData.load()).ok) return [];
   return listFriends(userData)
-    .filter(({ card }) => !isMuted(userData, card.key))
+    .filter(({ card }) => !isBlocked(userData, card.key))
     .map(({ card }) => ({
       ...card,
       unread: [...conversations.with(card.key).unread].filter(

@@ -80,7 +80,7 @@ test("a link that was withdrawn makes no friend", async ({ browser }) => {
   await expect(ben.getByText("has expired or was withdrawn")).toBeVisible();
 });
 
-test("a neighbour asks, is accepted, muted and removed", async ({ browser }) => {
+test("a neighbour asks, is accepted, blocked and removed", async ({ browser }) => {
   const [ana, ben] = [await newPhone(browser), await newPhone(browser)];
   const anaName = await visitAfterBirth(ana, server.url);
   const benName = await visitAfterBirth(ben, server.url);
@@ -91,10 +91,10 @@ test("a neighbour asks, is accepted, muted and removed", async ({ browser }) => 
   await button(ana, "Accept").click();
   await expect(ben.getByRole("link", { name: "Write a letter" })).toBeVisible();
 
-  await button(ben, "Mute").click();
+  await button(ben, "Block").click();
   await openView(ben, "/settings");
-  await button(ben, `Unmute ${anaName}`).click();
-  await expect(ben.getByRole("region", { name: "Muted naras" })).toHaveCount(0);
+  await button(ben, `Unblock ${anaName}`).click();
+  await expect(ben.getByRole("region", { name: "Blocked naras" })).toHaveCount(0);
 
   await openView(ben, `/nara/${anaName}`);
   await button(ben, "Remove friend").click();

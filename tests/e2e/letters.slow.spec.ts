@@ -148,7 +148,7 @@ test("a letter that arrives in an open conversation can be heard, followed and s
   await expect(log).toBeHidden();
 });
 
-test("the postcard of a muted nara is hidden in Post and in the diary", async ({ browser }) => {
+test("the postcard of a blocked nara is hidden in Post and in the diary", async ({ browser }) => {
   const [ana, ben] = [await newPhone(browser), await newPhone(browser)];
   const anaName = await visitAfterBirth(ana, server.url);
   const benName = await visitAfterBirth(ben, server.url);
@@ -158,11 +158,11 @@ test("the postcard of a muted nara is hidden in Post and in the diary", async ({
   await ask(ben, "send-postcard", { message: "buy my pebbles" });
   const diary = ana.getByRole("region", { name: "Diary" });
   await expect(diary).toContainText("buy my pebbles");
-  await ask(ana, "mute", [from.key, benName, true]);
+  await ask(ana, "block", [from.key, benName, true]);
   await expect(diary).not.toContainText(shortName(benName));
   await expect(ana.getByRole("link", { name: `${shortName(benName)}, on the hill` })).toBeHidden();
   await navigateTo(ana, "Post");
   await expect(ana.getByRole("main")).not.toContainText("buy my pebbles");
-  await ask(ana, "mute", [from.key, benName, false]);
+  await ask(ana, "block", [from.key, benName, false]);
   await expect(ana.getByRole("main")).toContainText("buy my pebbles");
 });

@@ -60,13 +60,30 @@ test("only a few requests wait, one for each sender, until their recipient retur
   await done(late.askToBeFriends("ana"));
 });
 
-test("the request of a muted nara is discarded", async () => {
+test("the request of a blocked nara is discarded", async () => {
   const { open, close, done } = await anaIsAsleep();
   const [ana, eve] = [await open("ana", { host: inBrowser }), await open("eve")];
-  await done(ana.mute(eve.runtime.me.publicKey, "eve", true));
+  await done(ana.block(eve.runtime.me.publicKey, "eve", true));
   await close(ana);
   await done(eve.askToBeFriends("ana"));
   expect(askersOf(await open("ana"))).toEqual([]);
+});
+
+test("a blocked friend cannot write or be written to, until it is unblocked", async () => {
+  const { open, close, done, anaKey } = await anaIsAsleep();
+  const [ana, eve] = [await open("ana"), await open("eve")];
+  const eveKey = eve.runtime.me.publicKey;
+  await done(eve.acceptInvitation((await done(ana.invite())).code));
+  await done(ana.block(eveKey, "eve", true));
+  await done(eve.writeLetter(anaKey, "Hello?"));
+  expect(eve.view().friends.all[0]?.lastSentState).toBe("rejected");
+  expect(ana.view().friends.all[0]?.lastLetter).toBeNull();
+  await expect(done(ana.writeLetter(eveKey, "Bye"))).rejects.toThrow("Unblock");
+
+  await done(ana.block(eveKey, "eve", false));
+  await close(eve);
+  await open("eve");
+  expect(ana.view().friends.unreadLetters).toBe(1);
 });
 
 test("a waiting request does not let its sender leave other mail", async () => {

@@ -264,7 +264,7 @@ test("device data, waiting mail and an older backup of version 0.2 are taken ove
   await done(ana.importUserData(old.backup));
   expect(ana.view().friends).toMatchObject({
     all: [{ name: "ben", standing: "friend", unreadLetters: 1, game: { outcome: "lost" } }],
-    muted: [{ name: "carl" }],
+    blocked: [{ name: "carl" }],
     invitations: [],
   });
   await write(ana, "four");

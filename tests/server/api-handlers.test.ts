@@ -68,7 +68,7 @@ test("a slow write to one mailbox does not delay another", async () => {
   expect(await send(bob, mailTo("alice"))).toEqual(["sent"]);
 });
 
-test("only new, unmuted mail for a user who is away is pushed, and ticket holders count as one", async () => {
+test("only new, accepted mail for a user who is away is pushed, and ticket holders count as one", async () => {
   const { join, clock, pushed } = start();
   const [alice, bob] = [await join("alice"), await join("bob")];
   const ticket = "b".repeat(64);

@@ -215,7 +215,8 @@ export const friends = {
   tooManyFriends: (most: number) =>
     `You've reached the limit of ${most} friends. Remove one first.`,
   tooManyInvitations: (most: number) => `You have ${most} pending invitations. Withdraw one first.`,
-  tooManyMuted: (most: number) => `You've muted ${most} naras. Unmute one first.`,
+  tooManyBlocked: (most: number) => `You've blocked ${most} naras. Unblock one first.`,
+  friendIsBlocked: "You've blocked this friend. Unblock them first.",
   tooManyRequests: (name: string) =>
     `${name} has too many friend requests waiting. Try again later, or send an invitation link.`,
   unknownInvitation:

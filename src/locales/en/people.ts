@@ -70,13 +70,11 @@ export const friendship = {
     refused: (name: string) =>
       `${name} isn't accepting your mail. To be friends again, one of you needs to send a new invitation.`,
   },
-  mute: "Mute",
-  unmute: "Unmute",
-  muted: "Muted naras",
-  isMuted:
-    "Muted. You won't see their postcards, nickname or friend requests, and they won't be told.",
-  friendIsMuted:
-    "Muted. You won't see their postcards or nickname, and their letters arrive silently. They won't be told.",
+  block: "Block",
+  unblock: "Unblock",
+  blocked: "Blocked naras",
+  isBlocked:
+    "Blocked. You won't get their letters, postcards or friend requests, or see their nickname.",
   remove: "Remove friend",
   removeWarning: (name: string) =>
     `This deletes all your letters with ${name} on all your devices, and ${name} won't be able to write to you. It can't be undone.`,

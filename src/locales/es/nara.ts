@@ -194,7 +194,8 @@ export const friends: typeof english.friends = {
   noFriend: "Aún no es tu amigo. Envíale antes una invitación.",
   tooManyFriends: (most) => `Has llegado al límite de ${most} amigos. Quita a alguno primero.`,
   tooManyInvitations: (most) => `Tienes ${most} invitaciones pendientes. Retira alguna primero.`,
-  tooManyMuted: (most) => `Has silenciado a ${most} naras. Deja de silenciar a uno primero.`,
+  tooManyBlocked: (most) => `Has bloqueado a ${most} naras. Desbloquea a uno primero.`,
+  friendIsBlocked: "Has bloqueado a esta persona. Desbloquéala primero.",
   tooManyRequests: (name) =>
     `${name} tiene demasiadas solicitudes pendientes. Inténtalo más tarde o envíale una invitación.`,
   unknownInvitation:

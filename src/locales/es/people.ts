@@ -68,12 +68,10 @@ export const friendship: typeof english.friendship = {
     refused: (name) =>
       `${name} no acepta tu correo. Para volver a ser amigos, hace falta una invitación nueva.`,
   },
-  mute: "Silenciar",
-  unmute: "Dejar de silenciar",
-  muted: "Naras silenciados",
-  isMuted: "Silenciado. No verás sus postales, su apodo ni sus solicitudes, y no se le avisará.",
-  friendIsMuted:
-    "Silenciado. No verás sus postales ni su apodo, y sus cartas llegarán sin aviso. No se le avisará.",
+  block: "Bloquear",
+  unblock: "Desbloquear",
+  blocked: "Naras bloqueados",
+  isBlocked: "Bloqueado. No recibirás sus cartas, postales ni solicitudes, y no verás su apodo.",
   remove: "Quitar de amigos",
   removeWarning: (name) =>
     `Se borrarán todas tus cartas con ${name} en todos tus dispositivos, y ${name} ya no podrá escribirte. No se puede deshacer.`,

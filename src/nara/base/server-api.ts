@@ -76,7 +76,7 @@ export const apiMethods = {
   "mailbox.update": {
     params: v.object({
       senders: upTo(apiLimits.senders, keySchema),
-      /** Senders whose mail causes no push notification. */
+      /** Senders whom the caller has blocked. Their mail is rejected. */
       muted: upTo(apiLimits.senders, keySchema),
       /** Each admits the holders of one invitation, except the removed friends in `revoked`. */
       tickets: upTo(

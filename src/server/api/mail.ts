@@ -47,7 +47,7 @@ export interface MailDeps extends Pick<DirectoryDeps, "ownerOf"> {
   readonly clock: Pick<Clock, "nowNs">;
   readonly notifications: Pick<MailNotifications, "send">;
   readonly register: Register;
-  /** Called for new, unmuted mail while its recipient is away. It must not reject. */
+  /** Called for new mail while its recipient is away. It must not reject. */
   readonly notify?: ((mail: UnseenMail) => Promise<unknown>) | undefined;
 }
 
@@ -87,6 +87,7 @@ export function createMailHandlers(
   ): Promise<WriteResult | "rejected"> => {
     const nowMs = msOf(clock.nowNs());
     const sender = caller.key;
+    if (mailbox.muted.includes(sender)) return "rejected";
     const listed = new Set(mailbox.senders);
     const hasTicket = mailbox.tickets.some(
       (held) => held.ticket === ticket && held.expires_ms > nowMs && !held.refused.includes(sender),
@@ -231,7 +232,7 @@ function toUnseenMail(
   { to, notice }: OutgoingMail,
   { name: recipient, mailbox }: StoredMailbox,
 ): UnseenMail | undefined {
-  if (notice === undefined || mailbox.muted.includes(key)) return undefined;
+  if (notice === undefined) return undefined;
   const isFriend = mailbox.senders.includes(key);
   return {
     to: { key: to, name: recipient },

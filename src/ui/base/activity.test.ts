@@ -82,8 +82,8 @@ test("mail names the friend by key, and a game waits for my hand before it has a
   ]);
 });
 
-test("what a muted nara does is left out", () => {
+test("what a blocked nara does is left out", () => {
   const { name, publicKey: key } = view.neighbours[0]!;
-  const muting = { ...view, friends: { ...view.friends, muted: [{ name, key }] } };
-  expect(feedOf([social({ actor: name, target: me, reason: "wave" })], muting)).toEqual([]);
+  const blocking = { ...view, friends: { ...view.friends, blocked: [{ name, key }] } };
+  expect(feedOf([social({ actor: name, target: me, reason: "wave" })], blocking)).toEqual([]);
 });

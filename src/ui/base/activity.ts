@@ -13,7 +13,7 @@ import type {
 } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
 import { compareHands, handIcons, hands } from "../../worker/protocol.ts";
-import { isMutedName } from "./friend-names.ts";
+import { isBlockedName } from "./friend-names.ts";
 
 export type Activity = ActivityBase & ActivityDetails;
 export type ActivityOf<Type extends Activity["type"]> = Activity & { readonly type: Type };
@@ -71,7 +71,7 @@ export type ActivitySources = Pick<
 >;
 
 /**
- * Oldest first, without what muted naras did.
+ * Oldest first, without what blocked naras did.
  *
  * @param earlier timeline entries that were stored at the last visit
  */
@@ -98,7 +98,7 @@ export function listActivities(
     ...fromLatestZine(view),
   ];
   return all
-    .filter(({ actor, mail }) => mail !== undefined || !isMutedName(view, actor))
+    .filter(({ actor, mail }) => mail !== undefined || !isBlockedName(view, actor))
     .sort((a, b) => a.atMs - b.atMs);
 }
 

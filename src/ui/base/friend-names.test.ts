@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { sampleFriend } from "../testing/sample-friends.ts";
 import { sampleNeighbour, sampleView } from "../testing/sample-view.ts";
-import { findFriend, isMutedName, subjectOf } from "./friend-names.ts";
+import { findFriend, isBlockedName, subjectOf } from "./friend-names.ts";
 import { withFriends } from "./with-friends.ts";
 
 const present = { ...sampleNeighbour(0, 0), name: "alice", nickname: "Al", publicKey: "new+/=" };
 const all = [present, { ...present, publicKey: "old+/=" }].flatMap(
   (nara) => sampleFriend(nara, []).all,
 );
-const friends = { ...sampleView(0, 0).friends, all, muted: [{ key: "old+/=", name: "alice" }] };
+const friends = { ...sampleView(0, 0).friends, all, blocked: [{ key: "old+/=", name: "alice" }] };
 const view = { friends, neighbours: withFriends([present], friends) };
 
 test("friends who share a name are found by key, and the name finds the one who is here", () => {
@@ -19,9 +19,9 @@ test("friends who share a name are found by key, and the name finds the one who 
   expect(keys).toEqual(["old+/=", "old+/=", "new+/=", "new+/=", undefined]);
 });
 
-test("muting a nara does not mute the one who has its name now", () => {
-  expect(isMutedName(view, "alice")).toBe(false);
-  expect(isMutedName({ friends, neighbours: [] }, "alice")).toBe(true);
+test("blocking a nara does not block the one who has its name now", () => {
+  expect(isBlockedName(view, "alice")).toBe(false);
+  expect(isBlockedName({ friends, neighbours: [] }, "alice")).toBe(true);
 });
 
 test("a name that two friends share stands for neither nickname", () => {

@@ -21,8 +21,8 @@ export function findFriend(view: FriendsAndNeighbours, subject: string): FriendV
   return byKey ?? all.find((friend) => hasName(view, friend, subject));
 }
 
-export const isMutedName = (view: FriendsAndNeighbours, name: string | undefined): boolean =>
-  view.friends.muted.some((muted) => hasName(view, muted, name));
+export const isBlockedName = (view: FriendsAndNeighbours, name: string | undefined): boolean =>
+  view.friends.blocked.some((blocked) => hasName(view, blocked, name));
 
 /** The name of the nara in an address. It stays the same when that friend is removed. */
 export function useNameOf(subject: Accessor<string>): Accessor<string> {

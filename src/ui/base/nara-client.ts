@@ -25,7 +25,7 @@ import {
 } from "../../worker/protocol.ts";
 import { applyMessage, emptyCopy, type HostCopy } from "./host-copy.ts";
 import type { WithKnownLooks } from "./known-looks.ts";
-import { withFriends, withoutMutedNicknames } from "./with-friends.ts";
+import { withFriends, withoutBlockedNicknames } from "./with-friends.ts";
 
 /** The connection to the host (src/worker/connect.ts). */
 export interface NaraConnection {
@@ -113,7 +113,7 @@ export const createNaraClient = (
   };
 
   const neighboursIn = ({ neighbours, friends }: NaraView) =>
-    withoutMutedNicknames(withKnownLooks(withFriends(neighbours, friends)), friends);
+    withoutBlockedNicknames(withKnownLooks(withFriends(neighbours, friends)), friends);
 
   const showView = (next: NaraView, before: NaraView | undefined): void => {
     for (const name of Object.keys(next) as ViewPartName[]) {

@@ -1,6 +1,6 @@
 /**
  * Friends are always among the neighbours, also if my nara has forgotten them or they live in another village.
- * Muted naras have no nickname, except the name of a character.
+ * Blocked naras have no nickname, except the name of a character.
  */
 import type { FriendsView, FriendView, NeighbourView } from "../../nara/view/view.ts";
 import { isCharacterKnown } from "./known-looks.ts";
@@ -54,12 +54,12 @@ export function withFriends(
   );
 }
 
-export const withoutMutedNicknames = (
+export const withoutBlockedNicknames = (
   neighbours: readonly NeighbourView[],
-  { muted }: Pick<FriendsView, "muted">,
+  { blocked }: Pick<FriendsView, "blocked">,
 ): readonly NeighbourView[] =>
   neighbours.map((one) =>
-    one.character === undefined && muted.some(({ key }) => key === one.publicKey)
+    one.character === undefined && blocked.some(({ key }) => key === one.publicKey)
       ? { ...one, nickname: "" }
       : one,
   );

@@ -20,7 +20,7 @@ export function sampleFriend(
   );
   const friend: FriendView = {
     ...{ key, name, nickname, id, aura, personality, sinceMs: 0, standing: "friend" },
-    ...{ isMuted: false, lastLetter: null, game: null, lastResult: null, revision: 0 },
+    ...{ isBlocked: false, lastLetter: null, game: null, lastResult: null, revision: 0 },
     unreadLetters: news.filter(({ type, state }) => type === "letter" && state === "unread").length,
     elsewhere: null,
     lastSentState: undefined,

@@ -18,7 +18,7 @@ import { command } from "../../runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";
 import type { UserData } from "../../user-data/user-data.ts";
 import { countPresents } from "../acquaintances/acquaintances.ts";
-import { isMuted, listFriends } from "../friends/contacts.ts";
+import { isBlocked, listFriends } from "../friends/contacts.ts";
 import { messages } from "../friends/conversations.ts";
 import { souvenirs } from "../user-data/album.ts";
 import { plantDays } from "../user-data/plant.ts";
@@ -198,7 +198,7 @@ function currentCompany(nara: ServiceContext): Companion[] {
   return nara
     .neighbours()
     .filter((neighbour) => isOnline(neighbour) || lastContactNs.has(neighbour.name))
-    .filter(({ status }) => !isMuted(nara.userData, status.publicKey))
+    .filter(({ status }) => !isBlocked(nara.userData, status.publicKey))
     .sort((a, b) => Number(contactOf(b) - contactOf(a)))
     .flatMap(({ name, status }) => {
       const isGuide = nara.trust.tierOf(name) === "guide";
@@ -217,7 +217,7 @@ function friendsByActivity(userData: UserData): Companion[] {
   }
   return listFriends(userData)
     .map(({ card }) => card)
-    .filter(({ key }) => !isMuted(userData, key))
+    .filter(({ key }) => !isBlocked(userData, key))
     .sort((a, b) => (activeAtMs.get(b.key) ?? 0) - (activeAtMs.get(a.key) ?? 0))
     .flatMap((card) => parseCompanion(card) ?? []);
 }

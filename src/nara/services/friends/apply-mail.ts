@@ -1,6 +1,6 @@
 /**
  * Applies incoming mail to the user data. Only friends can write, and only a valid invitation makes a
- * sender a friend. Applying the same mail twice has no further effect.
+ * sender a friend. Mail from blocked naras is discarded. Applying the same mail twice has no further effect.
  */
 import { sha256Hex } from "../../codec/sha256.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
@@ -10,7 +10,7 @@ import {
   friendRequests,
   friendships,
   invitations,
-  isMuted,
+  isBlocked,
   listFriends,
   listRequests,
   profiles,
@@ -41,8 +41,8 @@ export interface MailContext {
 export function applyMail(mail: Mail, context: MailContext): boolean {
   const { userData, conversations, transaction, receivedAtMs } = context;
   const { id, from, content, sequence } = mail;
+  if (isBlocked(userData, from.key)) return false;
   if (content.type === "ask") {
-    if (isMuted(userData, from.key)) return false;
     const others = listRequests(userData).filter((request) => request.from.key !== from.key);
     // A nickname is free text, which a stranger must not be able to deliver.
     const request = {

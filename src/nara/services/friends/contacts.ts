@@ -30,8 +30,8 @@ export const invitations = collection(
 );
 /** `SECRET KEY`. A key can redeem an invitation only once, so a removed friend cannot return with it. */
 export const redemptions = collection("redemptions", v.literal(true));
-/** The names of muted naras, by public key. */
-export const mutedNaras = collection("muted", v.string());
+/** The names of blocked naras, by public key. The stored name dates from when blocking was called muting. */
+export const blockedNaras = collection("muted", v.string());
 /** The single record `all`. With one record each, Sybil identities could fill the quota with tombstones. */
 export const friendRequests = collection("friend-requests", v.array(invitationSchema), {
   isAutomatic: true,
@@ -86,8 +86,8 @@ export function deleteRequestFrom(userData: UserData, transaction: Transaction, 
   if (others.length < requests.length) transaction.set(friendRequests, "all", others);
 }
 
-export const isMuted = (userData: UserData, key: string): boolean =>
-  userData.get(mutedNaras, key) !== undefined;
+export const isBlocked = (userData: UserData, key: string): boolean =>
+  userData.get(blockedNaras, key) !== undefined;
 
 export const readPats = (userData: UserData): Pats =>
   userData.get(receivedPats, "all") ?? { pats: [], patCount: 0 };

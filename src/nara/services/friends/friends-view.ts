@@ -4,12 +4,12 @@ import type { DreamPicture } from "../../user-data/dream-picture.ts";
 import type { UserData } from "../../user-data/user-data.ts";
 import type { Score } from "../rock-paper-scissors/games-view.ts";
 import {
+  blockedNaras,
   type Friend,
-  isMuted,
+  isBlocked,
   listFriends,
   listOpenInvitations,
   listRequests,
-  mutedNaras,
   type Pats,
   readPats,
 } from "./contacts.ts";
@@ -69,7 +69,7 @@ export interface FriendView extends NaraCard {
   readonly elsewhere: "awake" | "asleep" | null;
   /** Of a friend in another village. That of a neighbour is in its own view. */
   readonly hat?: FarFriend["hat"];
-  readonly isMuted: boolean;
+  readonly isBlocked: boolean;
   readonly unreadLetters: number;
   readonly lastLetter: MomentView | null;
   /** The state of the latest message that this nara has sent, of any type. */
@@ -104,10 +104,10 @@ export interface FriendsView extends Pats {
   })[];
   /** Of naras that have asked this one. */
   readonly requests: readonly InvitationView[];
-  readonly muted: readonly { readonly key: string; readonly name: string }[];
-  /** What friends who are not muted have done lately, the oldest first. Letters have no text here. */
+  readonly blocked: readonly { readonly key: string; readonly name: string }[];
+  /** What friends who are not blocked have done lately, the oldest first. Letters have no text here. */
   readonly news: readonly MomentView[];
-  /** Of friends who are not muted. */
+  /** Of friends who are not blocked. */
   readonly unreadLetters: number;
   readonly postOffice: PostOfficeState;
 }
@@ -205,7 +205,7 @@ function friendView({ card, sinceMs, secret }: Friend, sources: ViewSources): Fr
     lastSentState,
     standing:
       lastSentState === "rejected" ? "refused" : secret === undefined ? "friend" : "invited",
-    isMuted: isMuted(userData, card.key),
+    isBlocked: isBlocked(userData, card.key),
     unreadLetters: [...unread].filter(({ content }) => content.type === "letter").length,
     lastLetter: lastLetter === undefined ? null : momentOf(conversations, card.key, lastLetter),
     game: findCurrentGame(games) ?? null,
@@ -226,7 +226,7 @@ const newsOf = (conversations: Conversations, key: string): readonly MomentView[
 export function friendsView(sources: ViewSources): FriendsView {
   const { userData, conversations, mailbox, myCard, nowMs } = sources;
   const all = listFriends(userData).map((friend) => friendView(friend, sources));
-  const unmuted = all.filter((friend) => !friend.isMuted);
+  const unblocked = all.filter((friend) => !friend.isBlocked);
   return {
     all,
     invitations: listOpenInvitations(userData, nowMs).map((invitation) => ({
@@ -237,12 +237,12 @@ export function friendsView(sources: ViewSources): FriendsView {
     requests: listRequests(userData)
       .filter(({ expiresAtMs }) => expiresAtMs > nowMs)
       .map(invitationView),
-    muted: userData.entries(mutedNaras).map(([key, name]) => ({ key, name })),
-    news: unmuted
+    blocked: userData.entries(blockedNaras).map(([key, name]) => ({ key, name })),
+    news: unblocked
       .flatMap(({ key }) => newsOf(conversations, key))
       .sort((a, b) => a.atMs - b.atMs)
       .slice(-maxNews),
-    unreadLetters: unmuted.reduce((sum, friend) => sum + friend.unreadLetters, 0),
+    unreadLetters: unblocked.reduce((sum, friend) => sum + friend.unreadLetters, 0),
     ...readPats(userData),
     postOffice: mailbox.state(),
   };

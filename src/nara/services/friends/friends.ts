@@ -17,10 +17,11 @@ import type { Transaction } from "../../user-data/user-data.ts";
 import type { SyncService } from "../user-data/sync.ts";
 import { befriendingCommands } from "./befriending.ts";
 import {
+  blockedNaras,
   deleteRequestFrom,
   findFriend,
   friendships,
-  mutedNaras,
+  isBlocked,
   profiles,
   readPats,
   receivedPats,
@@ -37,7 +38,7 @@ import { followFarFriends } from "./far-friends.ts";
 import { conversationView, friendsView, type MomentView, momentOf } from "./friends-view.ts";
 import { findCurrentGame, listGames } from "./games.ts";
 import { createInbox } from "./inbox.ts";
-import { letterLimit, maxMuted } from "./limits.ts";
+import { letterLimit, maxBlocked } from "./limits.ts";
 import { directMail, type MessageContent, type NaraCard, newToken } from "./mail.ts";
 import { createMailbox } from "./mailbox.ts";
 import { createOutbox } from "./outbox.ts";
@@ -149,6 +150,7 @@ function conversationCommands(nara: ServiceContext, conversations: Conversations
   const texts = () => nara.texts().friends;
 
   const send = (transaction: Transaction, key: string, content: MessageContent) => {
+    if (isBlocked(userData, key)) return refuse(texts().friendIsBlocked);
     const [id, atMs] = [newToken(nara.random), msOf(nara.clock.nowNs())];
     const message = conversations.append(transaction, key, { id, atMs, content });
     return accept(momentOf(conversations, key, message));
@@ -203,13 +205,13 @@ function conversationCommands(nara: ServiceContext, conversations: Conversations
     return accept(undefined);
   };
 
-  const mute = (key: string, name: string, isMuted: boolean) =>
+  const block = (key: string, name: string, shouldBlock: boolean) =>
     userData.transact((transaction) => {
-      if (!isMuted) return accept(transaction.delete(mutedNaras, key));
-      if (userData.entries(mutedNaras).length >= maxMuted)
-        return refuse(texts().tooManyMuted(maxMuted));
+      if (!shouldBlock) return accept(transaction.delete(blockedNaras, key));
+      if (userData.entries(blockedNaras).length >= maxBlocked)
+        return refuse(texts().tooManyBlocked(maxBlocked));
       deleteRequestFrom(userData, transaction, key);
-      return accept(transaction.set(mutedNaras, key, name));
+      return accept(transaction.set(blockedNaras, key, name));
     });
 
   const markPatsRead = () =>
@@ -260,8 +262,8 @@ function conversationCommands(nara: ServiceContext, conversations: Conversations
     }),
     /** Also deletes the letters. The friend is not told, but its mail is rejected. */
     removeFriend: command({ takes: [keySchema], ...withFriend(removeFriend) }),
-    /** Mutes or unmutes any nara, given its key and name. */
-    mute: command({ takes: [keySchema, shortText, v.boolean()], sends: false, run: mute }),
+    /** Blocks or unblocks any nara, given its key and name. */
+    block: command({ takes: [keySchema, shortText, v.boolean()], sends: false, run: block }),
     markPatsRead: command({ takes: [], sends: false, run: markPatsRead }),
   };
 }

@@ -8,7 +8,7 @@ export const maxFriends = 100;
 export const maxInvitations = 20;
 /** Requests of other naras that wait for an answer. The oldest make room. */
 export const maxRequests = 20;
-export const maxMuted = 500;
+export const maxBlocked = 500;
 
 export const invitationLastsMs = 7 * 86_400_000;
 /** As long as the server stores mail for a recipient who is away. */

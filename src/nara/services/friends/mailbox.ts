@@ -7,7 +7,13 @@ import { type ApiParams, apiLimits } from "../../base/server-api.ts";
 import { createBackgroundTask } from "../../runtime/background-task.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { SyncService } from "../user-data/sync.ts";
-import { friendships, invitations, isMuted, listFriends, listOpenInvitations } from "./contacts.ts";
+import {
+  friendships,
+  invitations,
+  isBlocked,
+  listFriends,
+  listOpenInvitations,
+} from "./contacts.ts";
 import { encryptInvitation, ticketOf } from "./invitation.ts";
 import type { NaraCard } from "./mail.ts";
 
@@ -59,7 +65,7 @@ export function createMailbox(
       // An invitation that has brought this many unwanted senders stops working.
       .filter(({ revoked }) => revoked.length <= apiLimits.revokedPerTicket)
       .slice(-apiLimits.tickets);
-    return { senders, tickets, muted: senders.filter((key) => isMuted(userData, key)) };
+    return { senders, tickets, muted: senders.filter((key) => isBlocked(userData, key)) };
   };
 
   const send = async (): Promise<typeof lastResult> => {

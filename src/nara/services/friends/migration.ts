@@ -67,7 +67,7 @@ export const migrateFriends: Migration = (json, { set, setLocal, delete: remove 
     set(contacts.invitations, secret, invitation, 2 ** 32 - seconds(expiresAtMs));
     for (const key of usedBy) set(contacts.redemptions, `${secret} ${key}`, true, 0);
   }
-  for (const { key, name } of old.muted) set(contacts.mutedNaras, key, name, 0);
+  for (const { key, name } of old.muted) set(contacts.blockedNaras, key, name, 0);
   set(contacts.friendRequests, "all", old.requests, old.requests.length);
   set(contacts.receivedPats, "all", { pats: old.pats, patCount: old.patCount }, old.patCount);
   if (old.push !== "") setLocal("push", old.push);

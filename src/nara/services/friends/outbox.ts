@@ -15,7 +15,7 @@ import { browserBadge } from "../../identity/flair.ts";
 import { createBackgroundTask } from "../../runtime/background-task.ts";
 import { namePrefix } from "../../runtime/message.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import { type Friend, listFriends } from "./contacts.ts";
+import { type Friend, isBlocked, listFriends } from "./contacts.ts";
 import {
   type Conversations,
   compareMessages,
@@ -199,7 +199,7 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps): MailOutbox
     if (state === "unreachable") return false;
     forgetAttempts(({ friendKey }) => conversations.with(friendKey).undelivered.size === 0);
     if (deps.isReadOnly()) return true;
-    for (const friend of listFriends(userData))
+    for (const friend of listFriends(userData).filter(({ card }) => !isBlocked(userData, card.key)))
       if (!(await sendTo(friend, state !== "none"))) return false;
     return true;
   };

@@ -81,7 +81,7 @@ export function createDreamViews(texts: DreamTexts) {
     const recipients = createMemo(() => {
       const isInDream = ({ id }: FriendView) => props.dream.companions.some((c) => c.id === id);
       return client.view.friends.all
-        .filter(({ key, isMuted }) => !isMuted && !sentTo().includes(key))
+        .filter(({ key, isBlocked }) => !isBlocked && !sentTo().includes(key))
         .toSorted((a, b) => Number(isInDream(b)) - Number(isInDream(a)));
     });
     const send = async (friend: FriendView): Promise<void> => {

@@ -5,7 +5,7 @@ import { createEffect, createMemo, type JSX, on, onMount, Show } from "solid-js"
 import type { PostcardUnderWay } from "../../../nara/view/view.ts";
 import type { KeptPostcard } from "../../../worker/protocol.ts";
 import { useAlbum } from "../../base/album.ts";
-import { isMutedName } from "../../base/friend-names.ts";
+import { isBlockedName } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
@@ -42,7 +42,8 @@ const Postcards = () => {
   const { client, names, now } = usePage();
   const texts = useTexts("postcards");
   const cards = () => client.view.postcards;
-  const carried = () => cards().carriedCards.filter(({ from }) => !isMutedName(client.view, from));
+  const carried = () =>
+    cards().carriedCards.filter(({ from }) => !isBlockedName(client.view, from));
   let section!: HTMLElement;
   let returned!: HTMLUListElement;
   /** Most postcards return within seconds, while the person who sent them still looks at the form. */

@@ -5,7 +5,7 @@
 import { type Accessor, createEffect, createMemo, createSignal, onCleanup } from "solid-js";
 import type { NeighbourView } from "../../../nara/view/view.ts";
 import { listActivities } from "../../base/activity.ts";
-import { isMutedName } from "../../base/friend-names.ts";
+import { isBlockedName } from "../../base/friend-names.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { shownOnline } from "../../components/shown-online.ts";
 import { withJoke } from "../../components/with-joke.ts";
@@ -82,9 +82,9 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     visitStartMs: () => absence[0]()?.returnedAtMs ?? client.nowMs() - performance.now(),
   });
   const [readNews, readTrends] = [createNewsReader(), createTrendReader()];
-  const isMuted = (name: string): boolean => isMutedName(view, name);
-  const regulars = createMemo(() => parts.regulars().filter(({ name }) => !isMuted(name)));
-  const friends = createMemo(() => parts.friends?.().filter((name) => !isMuted(name)) ?? []);
+  const isBlocked = (name: string): boolean => isBlockedName(view, name);
+  const regulars = createMemo(() => parts.regulars().filter(({ name }) => !isBlocked(name)));
+  const friends = createMemo(() => parts.friends?.().filter((name) => !isBlocked(name)) ?? []);
   const [cast, setCast] = createSignal<readonly PlacedNara[]>([]);
   const [acting, setActing] = createSignal<readonly string[]>([]);
   /** Undefined between scenes. */
@@ -103,7 +103,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     const first = friends().slice(0, places());
     const stays = (name: string): boolean =>
       first.includes(name) || isOnline(neighbour(name)) || queue.hasNewsOf(name);
-    const here = cast().filter(({ name }) => stays(name) && !isMuted(name));
+    const here = cast().filter(({ name }) => stays(name) && !isBlocked(name));
     const present = new Set([...here.map(({ name }) => name), ...first]);
     const more = regulars()
       .filter((one) => !present.has(one.name) && isOnline(one))

@@ -15,8 +15,8 @@ import { Dialog } from "../../components/dialog.tsx";
 import { createSettingChanges, Fold, Select, TextField, Toggle } from "../../components/fields.tsx";
 import { AddDevice } from "../devices/add-device.tsx";
 import { RecoveryOptions } from "../devices/recovery-options.tsx";
+import { BlockedNaras } from "./blocked-naras.tsx";
 import { formatMinute, parseMinute } from "./clock-time.ts";
-import { MutedNaras } from "./muted-naras.tsx";
 import { NotificationSwitch } from "./notification-switch.tsx";
 import { saveBackup } from "./save-backup.ts";
 import { SignIn } from "./sign-in.tsx";
@@ -39,7 +39,7 @@ export const Settings = () => {
       <ReplacedNaras onDone={() => open("home")} />
       <Nickname />
       <Manners />
-      <MutedNaras />
+      <BlockedNaras />
       <ThisDevice />
       <SyncSettings />
       <section class="group">

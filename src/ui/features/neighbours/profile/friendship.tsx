@@ -72,7 +72,7 @@ export const FriendDeeds = (props: FriendDeedsProps) => {
   );
 };
 
-export const MuteAndRemove = (props: {
+export const BlockAndRemove = (props: {
   readonly nara: Pick<NeighbourView, "name" | "publicKey">;
   readonly friend: FriendView | undefined;
 }) => {
@@ -82,14 +82,14 @@ export const MuteAndRemove = (props: {
   const common = useTexts("common");
   const answer = createAnswer();
   const [isConfirming, setConfirming] = createSignal(false);
-  let muteButton!: HTMLButtonElement;
-  const isMuted = (): boolean =>
-    client.view.friends.muted.some(({ key }) => key === props.nara.publicKey);
-  const toggleMute = () =>
-    answer.waitFor(client.ask("mute", [props.nara.publicKey, props.nara.name, !isMuted()]));
+  let blockButton!: HTMLButtonElement;
+  const isBlocked = (): boolean =>
+    client.view.friends.blocked.some(({ key }) => key === props.nara.publicKey);
+  const toggleBlock = () =>
+    answer.waitFor(client.ask("block", [props.nara.publicKey, props.nara.name, !isBlocked()]));
   const stopConfirming = (): void => {
     setConfirming(false);
-    muteButton.focus();
+    blockButton.focus();
   };
   const remove = (): void => {
     stopConfirming();
@@ -101,8 +101,8 @@ export const MuteAndRemove = (props: {
   return (
     <div class="stack parting">
       <div class="buttons">
-        <button type="button" ref={muteButton} onClick={toggleMute}>
-          {isMuted() ? texts.unmute : texts.mute}
+        <button type="button" ref={blockButton} onClick={toggleBlock}>
+          {isBlocked() ? texts.unblock : texts.block}
         </button>
         <Show when={props.friend}>
           <button
@@ -130,7 +130,7 @@ export const MuteAndRemove = (props: {
         </div>
       </Show>
       <p class="help" role="status">
-        {isMuted() && (props.friend ? texts.friendIsMuted : texts.isMuted)}
+        {isBlocked() && texts.isBlocked}
       </p>
       <Answer answer={answer} />
     </div>

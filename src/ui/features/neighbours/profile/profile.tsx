@@ -19,7 +19,7 @@ import { CharacterSections } from "../../residents/residents.tsx";
 import { OnlineStatus } from "../online-status.tsx";
 import { Deeds } from "./deeds.tsx";
 import { findElsewhere } from "./find-elsewhere.ts";
-import { FriendDeeds, MuteAndRemove } from "./friendship.tsx";
+import { BlockAndRemove, FriendDeeds } from "./friendship.tsx";
 import { ItsLife, Lately, YouTwo, YouTwoFriends } from "./its-life.tsx";
 import { StrangerActions } from "./stranger-actions.tsx";
 import "./profile.css";
@@ -207,7 +207,7 @@ export const Profile = (props: { readonly subject: string }) => {
           <ShareNara name={name()} />
         </div>
       </Show>
-      <Show when={withKey()}>{(one) => <MuteAndRemove nara={one()} friend={friend()} />}</Show>
+      <Show when={withKey()}>{(one) => <BlockAndRemove nara={one()} friend={friend()} />}</Show>
       <HoodLink name={name()} />
     </Dialog>
   );

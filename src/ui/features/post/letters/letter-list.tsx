@@ -43,7 +43,7 @@ const PenFriend = (props: { readonly friend: FriendView }) => {
   const friendName = useFriendName();
   const texts = useTexts("letters");
   const { timeAgo } = useTexts("common");
-  const unread = (): number => (props.friend.isMuted ? 0 : props.friend.unreadLetters);
+  const unread = (): number => (props.friend.isBlocked ? 0 : props.friend.unreadLetters);
   const error = (): string | undefined => {
     const state = props.friend.lastLetter?.state;
     return isDeliveryError(state) ? texts.status[state](friendName(props.friend)) : undefined;

@@ -33,7 +33,7 @@ export const byLatestLetter = (friends: readonly FriendView[]): readonly FriendV
 
 /** The friend whose unread letter is on the card. The diary tells of the others. */
 export const writerOnCard = ({ all }: FriendsView): FriendView | undefined =>
-  byLatestLetter(all).find(({ unreadLetters, isMuted }) => unreadLetters > 0 && !isMuted);
+  byLatestLetter(all).find(({ unreadLetters, isBlocked }) => unreadLetters > 0 && !isBlocked);
 
 export const LetterCard = () => {
   const { view } = usePage().client;
