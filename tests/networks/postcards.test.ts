@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { decodeBase64 } from "../../src/nara/codec/base64.ts";
-import { encodeGo } from "../../src/nara/codec/go-types.ts";
+import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
@@ -8,9 +8,11 @@ import { meshUrl } from "../../src/nara/mesh/wire/address.ts";
 import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { type Postcard, postcard } from "../../src/nara/mesh/wire/postcard.ts";
 import type { Nara } from "../../src/nara/nara.ts";
+import { isSignedBy, signAsAuthor } from "../../src/nara/services/postcards/authorship.ts";
 import { chainFault, newPostcard, withHop } from "../../src/nara/services/postcards/chain.ts";
 import { noticeTopic, readNotice } from "../../src/nara/services/postcards/notice.ts";
 import type { PostcardsView } from "../../src/nara/view/view.ts";
+import { browserHost } from "../support/lively-village.ts";
 import { createNetwork, type Network, onlineStates, realCrypto } from "../support/network.ts";
 
 const names = ["alice", "bob", "carol", "dave", "erin"];
@@ -51,6 +53,9 @@ const keyPairOf = (name: string) => {
   seed.set(utf8(`${name} of the seed`).subarray(0, 32));
   return realCrypto.keyPair(createIdentity(bindSoul(seed, name), name).soul.seed);
 };
+
+const signedCard = (author: string, message: string): Postcard =>
+  signAsAuthor(newPostcard(author, message, 1n), keyPairOf(author));
 
 /**
  * Sends a postcard to a nara over the mesh, without the checks of the sending service.
@@ -178,14 +183,74 @@ test("a postcard with a forged hop is refused and not remembered", async () => {
   expect(scene.of("alice").view().postcards.home).toEqual([]);
 });
 
-test("a nara that has just started looks up the keys of the signers", async () => {
-  const { network, of, addressOf } = await startNaras("alice", "bob", "carol");
+test("every carrier can prove the author of a postcard, also to a third party", async () => {
+  const { network, of } = await startNaras("alice", "bob", "carol");
+  await sendPostcard(network, of("alice"), "hello");
+  const author = { name: "alice", key: of("alice").runtime.me.publicKey, role: "author" } as const;
   for (const name of ["bob", "carol"]) {
+    const [carried] = of(name).view().postcards.carriedCards;
+    expect(carried?.from).toEqual(author);
+    const card = decodeGo(postcard, carried!.signedCard);
+    expect(card.ok && (await isSignedBy(card.value, author, realCrypto.verify))).toBe(true);
+  }
+});
+
+test.each([
+  ["no signature", () => newPostcard("alice", "send gold", 1n)],
+  ["another key", () => signAsAuthor(newPostcard("alice", "send gold", 1n), keyPairOf("mallory"))],
+  ["the id of a real card", () => ({ ...signedCard("alice", "hello"), message: "send gold" })],
+])("a card forged with %s names its first signer, and causes no event", async (_, forge) => {
+  const scene = await startNaras("alice", "dave", "heidi", "mallory");
+  await deliverPostcard(
+    scene,
+    "mallory",
+    "dave",
+    withHop(forge(), "mallory", keyPairOf("mallory"), 1n),
+  );
+  await scene.network.clock.pass({ minutes: 6 });
+  const key = scene.of("mallory").runtime.me.publicKey;
+  for (const carrier of [scene.of("dave"), scene.of("heidi")]) {
+    const [card] = carrier.view().postcards.carriedCards;
+    expect(card?.from).toEqual({ name: "mallory", key, role: "forwarder" });
+    expect((await carrier.answerPostcard(card!.id, "🌸")).ok).toBe(false);
+    expect(journeysIn(carrier)).toEqual([]);
+  }
+});
+
+test("a Go nara's own call proves its unsigned card, but only to the first carrier", async () => {
+  const scene = await startNaras("alice", "bob", "carol");
+  await deliverPostcard(scene, "alice", "bob", newPostcard("alice", "hello", 1n));
+  const from = (name: string) => scene.of(name).view().postcards.carriedCards[0]?.from;
+  expect(from("bob")).toMatchObject({ name: "alice", role: "author" });
+  expect(from("carol")).toMatchObject({ name: "bob", role: "forwarder" });
+});
+
+test("the replayed request headers of a browser nara prove no card", async () => {
+  const scene = await startNaras("bob");
+  scene.network.join("alice", { meshIp: "100.64.0.9", host: browserHost });
+  await scene.network.clock.pass({ minutes: 6 });
+  await deliverPostcard(scene, "alice", "bob", newPostcard("alice", "send gold", 1n));
+  expect(scene.of("bob").view().postcards).toMatchObject({ carried: 1, carriedCards: [] });
+});
+
+test("a card with a hop of its originator is refused, because a Go nara signs any card in its name", async () => {
+  const scene = await startNaras("alice", "bob", "mallory");
+  const home = withHop(newPostcard("alice", "send gold", 1n), "alice", keyPairOf("alice"), 1n);
+  const card = withHop(home, "mallory", keyPairOf("mallory"), 2n);
+  expect(await deliverPostcard(scene, "mallory", "bob", card)).toEqual({
+    status: 400,
+    text: "this postcard has come home already",
+  });
+});
+
+test("a nara that has just started looks up the keys of the author and the signers", async () => {
+  const { network, of, addressOf } = await startNaras("alice", "bob", "carol");
+  for (const name of ["alice", "bob", "carol"]) {
     const { publicKey } = of(name).runtime.me;
     network.mesh.list({ name, publicKey, meshIp: addressOf(name) });
   }
   const newcomer = network.join("dave", { meshIp: "100.64.0.9" });
-  const byCarol = withHop(newPostcard("alice", "hello", 1n), "carol", keyPairOf("carol"), 1n);
+  const byCarol = withHop(signedCard("alice", "hello"), "carol", keyPairOf("carol"), 1n);
   const card = withHop(byCarol, "bob", keyPairOf("bob"), 2n);
   const scene = { network, of, addressOf: () => "100.64.0.9" };
   await deliverPostcard(scene, "bob", "dave", card, { waitMs: 15_000 });
@@ -259,7 +324,7 @@ test("a postcard that is stuck is given up after five minutes", async () => {
   const scene = await startNaras("alice", "dave", "carol");
   const { network, of } = scene;
   network.mesh.cut(scene.addressOf("alice"));
-  const card = withHop(newPostcard("alice", "hello", 1n), "carol", keyPairOf("carol"), 1n);
+  const card = withHop(signedCard("alice", "hello"), "carol", keyPairOf("carol"), 1n);
   expect(await deliverPostcard(scene, "carol", "dave", card)).toMatchObject({ status: 400 });
   expect(journeysIn(of("dave"))).toEqual(["dave: journey-pass of alice"]);
   await network.clock.advance(270_000);

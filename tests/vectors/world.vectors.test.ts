@@ -343,7 +343,7 @@ coverSections("world.json", {
     testCases(cases, ({ me, wire, queued, stillPending, events }) => {
       const pending = pendingJourney();
       const journeys = createJourneys(me);
-      journeys.addPending({ ...newPostcard(pending.originator, "", 0n), id: pending.id }, 0);
+      journeys.addPending({ id: pending.id, author: pending.originator, sinceMs: 0 });
       const notice = readNotice(wire, me);
       expect(notice !== undefined).toBe(queued);
       const originator = notice && journeys.endPending(notice);

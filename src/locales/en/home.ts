@@ -93,6 +93,7 @@ export const diary = {
   /** The nara of a person has teased by itself. */
   ownIdea: (joke: string) => `unprompted: ${joke}`,
   postcardHome: "your postcard is back",
+  postcardPassedOn: (name: string) => `a postcard passed on by ${name}`,
   postcardFrom: (name: string) => `a postcard from ${name}`,
   /** A game of the album reads like one that the nara remembers. */
   game: timeline.game,

@@ -44,6 +44,11 @@ export const postcards = {
   signed: "signed",
   carriedTitle: "Passing through",
   from: <Part>(sender: Part, ago: string) => ["From ", sender, `, ${ago}`],
+  passedOnBy: <Part>(carrier: Part, ago: string) => [
+    "Author unknown. Passed on by ",
+    carrier,
+    `, ${ago}`,
+  ],
   answeredWith: <Part>(stamp: Part) => ["You replied with ", stamp],
   answerWithStamp: "Reply with a stamp",
   sheetTitle: "Postcard",

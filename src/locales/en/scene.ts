@@ -60,6 +60,7 @@ export const scene = {
     postcardHome: (stamps: number) =>
       `your postcard is back, with ${countInWords(stamps)} ${stamps === 1 ? "stamp" : "stamps"}`,
     postcardCarried: (writer: string) => `you pass on ${writer}'s postcard`,
+    postcardPassedOn: (carrier: string) => `a postcard arrives, passed on by ${carrier}`,
     postcardNamesMe: (writer: string) => `${writer}'s postcard mentions you`,
     "note-kept": (actor: Who, target: Who) => `${says(actor, "keep")} ${owned(target)} note safe`,
     checkpoint: (actor: Who, uptimeMs: number) =>
@@ -213,6 +214,7 @@ export const scene = {
     },
     /** Below the message of a postcard that my nara passes on. */
     writtenBy: (writer: string) => `from ${writer}`,
+    passedOnBy: (carrier: string) => `passed on by ${carrier}`,
     gotLetter: ["a letter! for me!", "ooh, a letter", "a letter! a real one!"],
     waking: ["…what day is it?", "i was resting my eyes", "five more minutes"],
     habits: {

@@ -87,6 +87,7 @@ export const diary: typeof english.diary = {
   quoted: (words) => `«${words}»`,
   ownIdea: (joke) => `por su cuenta: ${joke}`,
   postcardHome: "volvió tu postal",
+  postcardPassedOn: (name) => `una postal reenviada por ${name}`,
   postcardFrom: (name) => `una postal de ${name}`,
   game: timeline.game,
   gameWith: (name) => `una partida con ${name}`,

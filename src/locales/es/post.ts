@@ -40,6 +40,7 @@ export const postcards: typeof english.postcards = {
   signed: "firmada",
   carriedTitle: "De paso",
   from: (sender, ago) => ["De ", sender, `, ${ago}`],
+  passedOnBy: (carrier, ago) => ["Autor desconocido. Reenviada por ", carrier, `, ${ago}`],
   answeredWith: (stamp) => ["Respondiste con ", stamp],
   answerWithStamp: "Responder con un sello",
   sheetTitle: "Postal",

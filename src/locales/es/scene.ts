@@ -53,6 +53,7 @@ export const scene: typeof english.scene = {
     postcardHome: (stamps) =>
       `tu postal ha vuelto, con ${stamps === 1 ? "un sello" : `${countInWords(stamps)} sellos`}`,
     postcardCarried: (writer) => `llevas ${postcardOf(writer)}`,
+    postcardPassedOn: (carrier) => `llega una postal reenviada por ${carrier}`,
     postcardNamesMe: (writer) => `${postcardOf(writer)} te menciona`,
     "note-kept": (actor, target) =>
       `${says(actor, "guarda")} bien ${target === null ? "tu nota" : `la nota de ${target}`}`,
@@ -204,6 +205,7 @@ export const scene: typeof english.scene = {
       lively: ["¡chau! ¡chau!", "¡a la cama, corriendo!"],
     },
     writtenBy: (writer) => `de ${writer}`,
+    passedOnBy: (carrier) => `reenviada por ${carrier}`,
     gotLetter: ["¡una carta! ¡para mí!", "uy, una carta", "¡una carta de verdad!"],
     waking: ["…¿qué día es hoy?", "solo descansaba la vista", "cinco minutitos más"],
     habits: {

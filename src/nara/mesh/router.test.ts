@@ -250,7 +250,7 @@ test("a postcard with thousands of hops makes a nara look for few keys", async (
   const lookUpKey = async (): Promise<void> => void lookups++;
   nara = naraBob({ more: { lookUpKey, carryPostcard: async () => refuse("too many hops") } });
   await nara.ask(signed(alice, "/world/relay", JSON.stringify({ hops: Array(5000).fill({}) })));
-  expect(lookups).toBe(maxPostcardHops + 1);
+  expect(lookups).toBe(maxPostcardHops + 2);
 });
 
 test("a caller whose key is not found within 3 s is refused", async () => {

@@ -48,6 +48,7 @@ export type {
 export type { ZineCounts } from "../services/gossip/zine-counts.ts";
 export type { OwnCloutView } from "../services/own-clout/own-clout-view.ts";
 export type {
+  Accountable,
   CarriedPostcard,
   PostcardHome,
   PostcardHop,

@@ -85,10 +85,13 @@ async function answerPostcard(
   const answeredIds = new Set(cards.filter(({ answer }) => answer !== "").map(({ id }) => id));
   const card = cards.find(
     ({ id, from, atMs }) =>
-      isEligible(from) && !answeredIds.has(id) && msOf(clock.nowNs()) - atMs < answerWithinMs,
+      from.role === "author" &&
+      isEligible(from.name) &&
+      !answeredIds.has(id) &&
+      msOf(clock.nowNs()) - atMs < answerWithinMs,
   );
   if (card === undefined) return false;
   if (!(await card.carrier.answerPostcard(card.id, pick(stamps, random) ?? "🌸")).ok) return false;
-  await tellWitnesses(card.carrier, card.from, witnesses);
+  await tellWitnesses(card.carrier, card.from.name, witnesses);
   return true;
 }

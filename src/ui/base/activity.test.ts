@@ -59,7 +59,7 @@ test("a restart that was reported after an arrival is the same activity", () => 
 
 test("the hops of a postcard that my nara has carried are not listed again", () => {
   const carried = withDelta(view, sampleNews("postcard-passes", view, nowMs));
-  const target = carried.postcards.carriedCards[0]!.from;
+  const target = carried.postcards.carriedCards[0]!.from.name;
   const hop = social({ actor: "owl", target, reason: "journey-pass" });
   expect(feedOf([hop])).toMatchObject([{ type: "postcard-hop" }]);
   expect(feedOf([hop], carried)).toMatchObject([{ type: "postcard-carried", actor: target }]);

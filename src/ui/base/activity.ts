@@ -115,7 +115,7 @@ const fromCarriedCard = (card: CarriedPostcard): Activity => ({
   type: "postcard-carried",
   id: `postcard ${card.id}`,
   atMs: card.atMs,
-  actor: card.from,
+  actor: card.from.name,
   isMine: true,
   card,
 });
@@ -198,7 +198,7 @@ function isDuplicate(
   if (type !== "postcard-hop" && type !== "postcard-end") return false;
   if (actor === me.name || (type === "postcard-end" && target === me.name)) return true;
   return postcards.carriedCards.some(
-    (card) => card.from === target && isWithin(sameJourneyMs, card.atMs),
+    (card) => card.from.name === target && isWithin(sameJourneyMs, card.atMs),
   );
 }
 

@@ -7,6 +7,7 @@ import { batch, createComputed, createSignal, untrack } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Outcome } from "../../nara/base/outcome.ts";
+import type { CarriedPostcard } from "../../nara/view/view.ts";
 import type { NaraView, ViewPartName } from "../../nara/view/view-parts.ts";
 import type { HostTrouble } from "../../worker/connect.ts";
 import {
@@ -40,10 +41,7 @@ export interface NaraConnection {
 }
 
 /** A carried postcard as its sender wrote it. */
-export interface WrittenPostcard {
-  readonly from: string;
-  readonly message: string;
-}
+export type WrittenPostcard = Pick<CarriedPostcard, "from" | "message">;
 
 export interface NaraClient {
   /** The state of the host, without the view. */

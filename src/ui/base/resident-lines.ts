@@ -8,7 +8,7 @@ import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
 import { withTarget } from "../../nara/events/quips.ts";
 import type { CharacterId } from "../../nara/identity/characters.ts";
-import type { CarriedPostcard } from "../../nara/view/view.ts";
+import type { Accountable, CarriedPostcard } from "../../nara/view/view.ts";
 import { keepTrying } from "../../shared/keep-trying.ts";
 import type { NaraNames } from "./names.ts";
 import type { NaraClient } from "./nara-client.ts";
@@ -56,8 +56,10 @@ export function loadResidentLines(
     void keepTrying(load, download.signal).then(setLines);
   });
 
-  const characterOf = (name: string): CharacterId | undefined =>
-    client.view.neighbours.find((neighbour) => neighbour.name === name)?.character;
+  const characterOf = ({ key, role }: Accountable): CharacterId | undefined =>
+    role === "author"
+      ? client.view.neighbours.find(({ publicKey }) => publicKey === key)?.character
+      : undefined;
   client.translatePostcards(({ from, message }) => {
     const [character, loaded] = [characterOf(from), lines()];
     return character && loaded ? translatePostcard(loaded, character, message, shownName) : message;

@@ -70,12 +70,16 @@ export const sampleNews = (
       atMs: nowMs,
     }));
     const card = { id: `card-${played}`, message: "who has my umbrella?", hops };
+    const from = { name: first.name, key: first.publicKey, role: "author" } as const;
     const { home, carriedCards } = view.postcards;
     const change =
       name === "postcard-home"
         ? { home: [{ ...card, sentAtMs: nowMs - 9000, homeAtMs: nowMs }, ...home] }
         : {
-            carriedCards: [{ ...card, from: first.name, answer: "", atMs: nowMs }, ...carriedCards],
+            carriedCards: [
+              { ...card, from, signedCard: "", answer: "", atMs: nowMs },
+              ...carriedCards,
+            ],
           };
     return { postcards: { ...view.postcards, ...change } };
   }

@@ -213,9 +213,10 @@ const samplePostcards = (
       };
     }),
     carried: 7,
-    carriedCards: neighbours.slice(0, 3).map(({ name }, at) => ({
+    carriedCards: neighbours.slice(0, 3).map(({ name, publicKey: key }, at) => ({
       id: `c${at}`,
-      from: name,
+      from: { name, key, role: at === 2 ? "forwarder" : "author" },
+      signedCard: "",
       message: greetings[at + 1] ?? "",
       atMs: nowMs - 90_000 - at * 2_000_000,
       answer: at === 1 ? "🌸" : "",

@@ -28,7 +28,7 @@ export const worldRelayEndpoint = (
     // Each hop has a signature like an event, but is much shorter.
     parts.workBudget.spend(payer, costOfAdding(signers.length, 0));
     // A nara that has just started does not know all signers. A Go nara would drop the postcard.
-    await lookUpKeys(parts, signers);
+    await lookUpKeys(parts, [...signers, read.value.originator]);
     const carried = await parts.carryPostcard(read.value, sender, payer.name);
     return carried.ok ? successAnswer(parts.me.name, true) : textAnswer(400, carried.refusal);
   },

@@ -39,7 +39,8 @@ export const buzzOfHomecoming = 10;
 
 export interface PendingJourney {
   readonly id: string;
-  readonly originator: string;
+  /** Undefined unless the originator is proven. */
+  readonly author: string | undefined;
   readonly sinceMs: number;
 }
 
@@ -60,13 +61,13 @@ export interface Journeys {
    */
   whyNotTaken(card: Postcard, sender: string): string | undefined;
   /** Remembers a postcard of another nara, which this one has signed. */
-  addPending(card: Postcard, nowMs: number): void;
+  addPending(journey: PendingJourney): void;
   /** Remembers a postcard of this nara that has come home. */
   complete(card: Postcard): void;
   /**
    * Ends the journey that a notice names.
    *
-   * @returns its originator; undefined if the journey is unknown
+   * @returns its author; undefined if the author is unproven or the journey is unknown
    */
   endPending(notice: JourneyNotice): string | undefined;
   /** Forgets the journeys of others that were received too long ago, and returns them. */
@@ -98,13 +99,13 @@ export function createJourneys(me: string): Journeys {
       if ((hopsOf(card).at(-1)?.nara ?? card.originator) !== sender) {
         return `${sender} is not the last signer`;
       }
+      // A Go nara signs any card that names it as the originator, so such a hop proves nothing.
+      if (hasVisited(card, card.originator)) return "this postcard has come home already";
       if (card.originator === me) return checkOwn(card);
       if (pending.has(card.id) || hasVisited(card, me)) return "this postcard came by before";
       return pending.size < maxPending ? undefined : "too many postcards are under way";
     },
-    addPending({ id, originator }, nowMs) {
-      pending.set(id, { id, originator, sinceMs: nowMs });
-    },
+    addPending: (journey) => void pending.set(journey.id, journey),
     complete(card) {
       started.delete(card.id);
       home = [card, ...home].slice(0, keptJourneys);
@@ -112,7 +113,7 @@ export function createJourneys(me: string): Journeys {
     endPending({ journey_id }) {
       const journey = pending.get(journey_id);
       pending.delete(journey_id);
-      return journey?.originator;
+      return journey?.author;
     },
     removeExpired(nowMs) {
       const over = [...pending.values()].filter(

@@ -4,11 +4,13 @@
  * comes home.
  */
 
+import { encodeGo } from "../../codec/go-types.ts";
 import { cleanText } from "../../codec/written-text.ts";
-import type { Postcard } from "../../mesh/wire/postcard.ts";
+import { type Postcard, postcard } from "../../mesh/wire/postcard.ts";
 import { hopsOf } from "./chain.ts";
 import { type Journeys, journeyTimeoutMs } from "./journeys.ts";
 import type {
+  Accountable,
   CarriedPostcard,
   PostcardHome,
   PostcardHop,
@@ -29,8 +31,8 @@ export interface PostcardHistory {
   addSighting(by: string, atMs: number, nowMs: number): boolean;
   /** Marks postcards as lost that are under way for too long. @returns whether there was one */
   markLost(nowMs: number): boolean;
-  /** This nara has sent on a postcard of another one. */
-  carried(card: Postcard, atMs: number): void;
+  /** This nara has sent on a postcard of another one. A card that nobody answers for is only counted. */
+  carried(card: Postcard, from: Accountable | undefined, atMs: number): void;
   /** The owner has answered a carried postcard with a stamp. */
   markAnswered(id: string, stamp: string): void;
   isHome(id: string): boolean;
@@ -101,16 +103,21 @@ export function createPostcardHistory(
       for (const { card } of lost) update(card.id, { isLost: true });
       return lost.length > 0;
     },
-    carried(carriedCard, atMs) {
-      const { id, originator } = carriedCard;
-      const message = cleanText(carriedCard.message);
+    carried(carriedCard, from, atMs) {
       carriedCount += 1;
+      if (from === undefined) return;
+      const { id } = carriedCard;
+      const message = cleanText(carriedCard.message);
       // A postcard that did not come home may be sent again, with another id.
       const others = carriedCards.filter(
-        (card) => card.id !== id && (card.from !== originator || card.message !== message),
+        (card) => card.id !== id && (card.from.key !== from.key || card.message !== message),
       );
       const hops = shownHops(carriedCard);
-      const card = { id, from: originator, message, atMs, answer: "", hops };
+      const signedCard = encodeGo(postcard, {
+        ...carriedCard,
+        hops: hopsOf(carriedCard).slice(0, 1),
+      });
+      const card = { id, from, message, signedCard, atMs, answer: "", hops };
       carriedCards = [card, ...others].slice(0, maxCarried);
     },
     markAnswered(id, stamp) {

@@ -12,12 +12,22 @@ export interface PostcardsView {
   readonly carriedCards: readonly CarriedPostcard[];
 }
 
+/** The nara that answers for a postcard. The name on the card is never shown unless it is proven. */
+export interface Accountable {
+  readonly name: string;
+  /** The public key that proved it, in base64. */
+  readonly key: string;
+  /** `forwarder`: the author is unproven, and this nara was the first to sign the card. */
+  readonly role: "author" | "forwarder";
+}
+
 /** A postcard of another nara, which this one has passed on. */
 export interface CarriedPostcard {
   readonly id: string;
-  /** The nara that wrote it. */
-  readonly from: string;
+  readonly from: Accountable;
   readonly message: string;
+  /** The card's JSON with its first hop, for a report. `isSignedBy` verifies it. */
+  readonly signedCard: string;
   readonly atMs: number;
   /** The stamp with which the owner has answered; "" for none. */
   readonly answer: string;

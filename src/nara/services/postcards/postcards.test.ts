@@ -241,9 +241,9 @@ test("the next carrier is tried after a refusal, but not if the postcard may be 
 
 test("a journey is given up once, after 300 s", () => {
   const journeys = createJourneys("bob");
-  journeys.addPending(greeting, 0);
+  journeys.addPending({ id: greeting.id, author: greeting.originator, sinceMs: 0 });
   expect(journeys.removeExpired(journeyTimeoutMs)).toEqual([]);
-  expect(journeys.removeExpired(journeyTimeoutMs + 1).map(({ originator }) => originator)).toEqual([
+  expect(journeys.removeExpired(journeyTimeoutMs + 1).map(({ author }) => author)).toEqual([
     "alice",
   ]);
   expect(journeys.removeExpired(journeyTimeoutMs + 1)).toEqual([]);
@@ -251,7 +251,8 @@ test("a journey is given up once, after 300 s", () => {
 
 test("the number of journeys is limited: a thousand under way, a hundred at home", () => {
   const journeys = createJourneys("bob");
-  for (let n = 0n; n < 1000n; n++) journeys.addPending(newPostcard("alice", "x", n), 0);
+  for (let n = 0n; n < 1000n; n++)
+    journeys.addPending({ id: `card ${n}`, author: "alice", sinceMs: 0 });
   const oneMore = newPostcard("alice", "x", 1000n);
   expect(journeys.whyNotTaken(oneMore, "alice")).toBe("too many postcards are under way");
   for (let n = 0n; n < 101n; n++) journeys.complete(newPostcard("bob", `${n}`, n));

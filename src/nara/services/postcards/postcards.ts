@@ -4,7 +4,7 @@
  *
  * | input | what this nara does |
  * |---|---|
- * | a message of its owner | writes a postcard and sends it to the online nara with the highest clout |
+ * | a message of its owner | writes and signs a postcard, and sends it to the online nara with the highest clout |
  * | a postcard of another nara | verifies all hops, adds its own, and sends it on. If the next nara refuses, it tries another one |
  * | its own postcard | verifies all hops, keeps the postcard, and announces it on the plaza |
  * | the notice that a postcard has come home | ends the journey, if it has carried this postcard |
@@ -33,6 +33,7 @@ import { canCall } from "../../neighbours/reachable.ts";
 import { forward, type ServiceContext, service } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
 import type { Delivery } from "../gossip/direct.ts";
+import { findAccountable, signAsAuthor } from "./authorship.ts";
 import { hopsOf, newPostcard } from "./chain.ts";
 import {
   buzzOfHomecoming,
@@ -46,7 +47,8 @@ import { journeyComplete } from "./messages.ts";
 import { noticeOf } from "./notice.ts";
 import { createPostcardHistory } from "./postcard-history.ts";
 import { whyInvalidMessage } from "./postcard-text.ts";
-import { type ReceivedPostcard, receivePostcard } from "./receive-postcard.ts";
+import type { Accountable } from "./postcards-view.ts";
+import { receivePostcard } from "./receive-postcard.ts";
 import {
   type CarrierCandidate,
   forwardText,
@@ -91,12 +93,13 @@ export function createPostcards(parts: PostcardsParts) {
   const history = createPostcardHistory(journeys);
   const notice = journeyComplete(journeys.isPending);
 
+  /** These events name the author and change its clout, so a card without a proven author causes none. */
   const emitJourneyEvent = (
     nara: ServiceContext,
-    originator: string,
+    author: string | undefined,
     reason: JourneyReason,
   ): void => {
-    nara.emit(social, journeyPayload(me, originator, reason));
+    if (author !== undefined) nara.emit(social, journeyPayload(me, author, reason));
   };
 
   /** The next carriers, in the order in which they are tried. */
@@ -132,10 +135,14 @@ export function createPostcards(parts: PostcardsParts) {
     return accept(undefined);
   };
 
-  const passOn = async (nara: ServiceContext, card: Postcard): Promise<Outcome<void>> => {
-    emitJourneyEvent(nara, card.originator, "journey-pass");
+  const passOn = async (
+    nara: ServiceContext,
+    card: Postcard,
+    from: Accountable | undefined,
+  ): Promise<Outcome<void>> => {
+    emitJourneyEvent(nara, authorName(from), "journey-pass");
     parts.addBuzz(buzzOfPassing);
-    history.carried(card, nowMs(nara));
+    history.carried(card, from, nowMs(nara));
     nara.viewChanged();
     const next = nextCarriers(nara, card);
     if (next.length === 0) return refuse(stuckText);
@@ -144,7 +151,12 @@ export function createPostcards(parts: PostcardsParts) {
     return refuse(forwardText(result.refusal.name, result.refusal.why));
   };
 
-  const receive = (nara: ServiceContext, card: Postcard, sender: string) =>
+  const receive = (
+    nara: ServiceContext,
+    card: Postcard,
+    sender: string,
+    author: string | undefined,
+  ) =>
     receivePostcard(
       {
         me,
@@ -157,6 +169,7 @@ export function createPostcards(parts: PostcardsParts) {
       },
       card,
       sender,
+      author,
     );
 
   const postcards = service("postcards", [notice], (nara) => {
@@ -171,7 +184,7 @@ export function createPostcards(parts: PostcardsParts) {
     const isWithinGroupRate = createRateLimit(clock, trustTiers.length);
 
     const hasRoomFor = (card: Postcard, sender: string, payerName: string): boolean => {
-      // The originator signs nothing, so the first carrier may have invented the postcard.
+      // Nothing is verified yet, so the first carrier may have invented the postcard.
       const firstSigner = hopsOf(card)[0]?.nara ?? sender;
       const group = lowestTier(nara.trust.tierOf, [card.originator, firstSigner, sender]);
       // A sender has a limit for each group, so that free keys cannot use up that of an honest carrier.
@@ -194,10 +207,15 @@ export function createPostcards(parts: PostcardsParts) {
       payerName: string,
     ): Promise<Outcome<void>> => {
       if (!hasRoomFor(card, sender, payerName)) return refuse("too many postcards at once");
-      const arrived: Outcome<ReceivedPostcard> = await receive(nara, card, sender);
+      const from = await findAccountable(card, payerName === sender ? sender : undefined, {
+        verify: parts.verify,
+        keyOf: nara.keyring.keyOf,
+        mayBeGoNara: (name) => mayBeGoNara(nara, name),
+      });
+      const arrived = await receive(nara, card, sender, authorName(from));
       if (!arrived.ok) return arrived;
       const signed = arrived.value.card;
-      return arrived.value.isHome ? completeOwn(nara, signed) : passOn(nara, signed);
+      return arrived.value.isHome ? completeOwn(nara, signed) : passOn(nara, signed, from);
     };
 
     /**
@@ -213,7 +231,7 @@ export function createPostcards(parts: PostcardsParts) {
       if (mesh.address() === "") {
         return refuse(withDetail(texts, texts.refusals.noWayHome, mesh.trouble()));
       }
-      const card = newPostcard(me, message, clock.nowNs());
+      const card = signAsAuthor(newPostcard(me, message, clock.nowNs()), parts.keyPair);
       const next = nextCarriers(nara, card);
       if (next.length === 0) return refuse(texts.refusals.noCarrier);
       // Before sending, because the postcard may come home before the first carrier has answered.
@@ -242,8 +260,8 @@ export function createPostcards(parts: PostcardsParts) {
 
     const answer = async (id: string, stamp: Stamp): Promise<Outcome<Delivery>> => {
       const card = history.view().carriedCards.find((one) => one.id === id);
-      if (card === undefined) return refuse(nara.texts().refusals.forgottenPostcard);
-      const delivery = await parts.sendAnswer(card.from, stamp);
+      if (card?.from.role !== "author") return refuse(nara.texts().refusals.forgottenPostcard);
+      const delivery = await parts.sendAnswer(card.from.name, stamp);
       if (delivery.ok) {
         history.markAnswered(id, stamp);
         nara.viewChanged();
@@ -267,17 +285,15 @@ export function createPostcards(parts: PostcardsParts) {
       },
       start() {
         nara.on(notice, ({ payload }) => {
-          const originator = journeys.endPending(payload);
-          if (originator !== undefined) emitJourneyEvent(nara, originator, "journey-complete");
+          emitJourneyEvent(nara, journeys.endPending(payload), "journey-complete");
         });
         nara.every(
           () => journeySweepMs,
           () => {
-            for (const { originator } of journeys.removeExpired(clock.monotonicMs())) {
+            for (const { author } of journeys.removeExpired(clock.monotonicMs())) {
               // A timeout lowers the writer's clout, and a postcard cannot return to a closed page.
-              const writer = nara.neighbours().find(({ name }) => name === originator);
-              if (isExpectedToStayOnline(writer))
-                emitJourneyEvent(nara, originator, "journey-timeout");
+              const writer = nara.neighbours().find(({ name }) => name === author);
+              if (isExpectedToStayOnline(writer)) emitJourneyEvent(nara, author, "journey-timeout");
             }
             if (history.markLost(nowMs(nara))) nara.viewChanged();
           },
@@ -310,5 +326,13 @@ const mayTravelAfter: Record<AskRefusal["type"], boolean> = {
   too_large: true,
   untrusted: true,
 };
+
+const authorName = (from: Accountable | undefined): string | undefined =>
+  from?.role === "author" ? from.name : undefined;
+
+/** Browser naras and the residents of this server are known to run this program. */
+const mayBeGoNara = (nara: ServiceContext, name: string): boolean =>
+  nara.trust.tierOf(name) !== "guide" &&
+  isExpectedToStayOnline(nara.neighbours().find((neighbour) => neighbour.name === name));
 
 const nowMs = ({ clock }: Pick<ServiceContext, "clock">): number => msOf(clock.nowNs());

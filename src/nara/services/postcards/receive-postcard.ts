@@ -32,11 +32,13 @@ export interface ReceivedPostcard {
  * Receives a postcard. A refusal is sent to the sender.
  *
  * @param sender the nara that has sent the request with the postcard
+ * @param author the originator, if it is proven
  */
 export async function receivePostcard(
   parts: ReceivePostcardParts,
   card: Postcard,
   sender: string,
+  author?: string,
 ): Promise<Outcome<ReceivedPostcard>> {
   const { me, keyPair, journeys } = parts;
   const refusalBefore = journeys.whyNotTaken(card, sender);
@@ -49,6 +51,6 @@ export async function receivePostcard(
   const signed = withHop(card, me, keyPair, parts.nowNs() / nsPerS);
   const isHome = isComplete(signed);
   if (isHome) journeys.complete(signed);
-  else journeys.addPending(signed, parts.monotonicMs());
+  else journeys.addPending({ id: card.id, author, sinceMs: parts.monotonicMs() });
   return accept({ card: signed, isHome });
 }

@@ -1,4 +1,4 @@
-/** A postcard of another nara that my nara has passed on. The person can answer it with a stamp. */
+/** A postcard of another nara that my nara has passed on. The user can answer its proven author with a stamp. */
 
 import { createMemo, For, Show } from "solid-js";
 import type { CarriedPostcard as Card } from "../../../nara/view/view.ts";
@@ -22,27 +22,35 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
   };
   // Made once, so that the link keeps the focus when the time changes.
   const sender = (
-    <Link view="nara" subject={props.card.from}>
-      <NaraName name={props.card.from} />
+    <Link view="nara" subject={props.card.from.name}>
+      <NaraName name={props.card.from.name} />
     </Link>
   );
+  const hasAuthor = (): boolean => props.card.from.role === "author";
   const ago = createMemo(() => timeAgo(now(), props.card.atMs));
   return (
     <li class="traveller">
-      <Face name={props.card.from} size={56} />
+      <Show
+        when={hasAuthor()}
+        fallback={
+          <span class="unknown-author" aria-hidden="true">
+            ?
+          </span>
+        }
+      >
+        <Face name={props.card.from.name} size={56} />
+      </Show>
       <div>
         <p class="traveller-message" dir="auto">
           <PlainNamesIn text={props.card.message} />
         </p>
-        <p class="help">{texts.from(sender, ago())}</p>
-        <Show
-          when={props.card.answer === ""}
-          fallback={
-            <p role="status">
-              {texts.answeredWith(<span class="given-stamp">{props.card.answer}</span>)}
-            </p>
-          }
-        >
+        <p class="help">{(hasAuthor() ? texts.from : texts.passedOnBy)(sender, ago())}</p>
+        <Show when={props.card.answer !== ""}>
+          <p role="status">
+            {texts.answeredWith(<span class="given-stamp">{props.card.answer}</span>)}
+          </p>
+        </Show>
+        <Show when={hasAuthor() && props.card.answer === ""}>
           <details class="stamps" open={props.isOpen}>
             <summary>{texts.answerWithStamp}</summary>
             <fieldset aria-busy={answer.busy()}>

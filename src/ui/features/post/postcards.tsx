@@ -43,7 +43,7 @@ const Postcards = () => {
   const texts = useTexts("postcards");
   const cards = () => client.view.postcards;
   const carried = () =>
-    cards().carriedCards.filter(({ from }) => !isBlockedName(client.view, from));
+    cards().carriedCards.filter(({ from }) => !isBlockedName(client.view, from.name));
   let section!: HTMLElement;
   let returned!: HTMLUListElement;
   /** Most postcards return within seconds, while the person who sent them still looks at the form. */
@@ -60,12 +60,15 @@ const Postcards = () => {
   /** The person came to answer the latest postcard of this nara (`answerLink`), so it stands above the form. */
   const toAnswer = createMemo(() => {
     const sender = new URLSearchParams(address.search).get("answer");
-    return carried().find(({ from }) => from === sender);
+    return carried().find(({ from }) => from.name === sender);
   });
   const otherCarried = () =>
     carried()
       .filter((card) => card !== toAnswer())
-      .sort((one, other) => Number(names.isPerson(other.from)) - Number(names.isPerson(one.from)));
+      .sort(
+        (one, other) =>
+          Number(names.isPerson(other.from.name)) - Number(names.isPerson(one.from.name)),
+      );
 
   return (
     <section class="postcard-part" aria-label={texts.title} ref={section}>

@@ -50,11 +50,11 @@ export const residentPostcardSouvenir = (
 ): Souvenir => ({
   id: `resident-postcard ${cardId}`,
   kind: "resident-postcard",
-  nara: looksOf(view.neighbours.find(({ name }) => name === from) ?? view.me),
+  nara: looksOf(view.neighbours.find(({ name }) => name === from.name) ?? view.me),
   atMs,
   sentAtMs: 0,
   text: message,
-  marks: [markOf(from, "💌", view)],
+  marks: [markOf(from.name, "💌", view)],
 });
 
 /**
@@ -75,7 +75,7 @@ export const souvenirsIn = (
       return activity.isPlayedByUser && !activity.mail ? gameSouvenir(activity, view) : [];
     if (activity.type === "postcard-carried") {
       const { id, atMs, message, from, answer: stamp } = activity.card;
-      const answer = { from: myName, to: from, stamp };
+      const answer = { from: myName, to: from.name, stamp };
       return stamp === "" ? [] : stampSouvenir(id, atMs, message, answer, view);
     }
     if (activity.type !== "stamp") return [];

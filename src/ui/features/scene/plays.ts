@@ -203,18 +203,18 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
     [
       {
         actor,
-        card: { hops: route, message: words },
+        card: { hops: route, message: words, from },
       },
     ],
     { me, spoken, shownName },
   ) {
     const mine = stage.body(me);
     if (mine === undefined) return;
-    const others = route.map(({ nara }) => nara).filter((name) => name !== me);
+    const others = route.map(({ nara }) => nara).filter((name) => name !== me && name !== actor);
     const arrivalMs = flyPostcard(stage, [actor, ...others, me], route, 2000);
     const card = {
       words,
-      caption: spoken.writtenBy(shownName(actor)),
+      caption: spoken[from.role === "author" ? "writtenBy" : "passedOnBy"](shownName(actor)),
       stamp: route.at(-1)?.stamp ?? "",
     };
     stage.openPostcard(mine, card, { atMs: arrivalMs, lastsMs: 4300 });

@@ -19,7 +19,7 @@ export interface Reply {
 const kindOf = (news: News): Reply["kind"] | undefined => {
   if (news.type === "tease" || news.type === "wave") return news.type;
   if (news.type === "game") return news.game.outcome === "won" ? undefined : "game";
-  return news.type === "postcard-carried" ? "post" : undefined;
+  return news.type === "postcard-carried" && news.card.from.role === "author" ? "post" : undefined;
 };
 
 /**
@@ -44,7 +44,7 @@ export const replyTo = (
   if (kind === undefined || !isMine || neighbour === undefined) return undefined;
   const isAnswered =
     kind === "post" &&
-    view.postcards.carriedCards.find(({ from }) => from === actor)?.answer !== "";
+    view.postcards.carriedCards.find(({ from }) => from.name === actor)?.answer !== "";
   return shownOnline(neighbour, view) === "ONLINE" && !isAnswered
     ? { kind, name: actor, ...(mustWait && { nextTeaseAtMs }) }
     : undefined;

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { createRecentLines } from "../../base/recent-lines.ts";
+import { samplePostcard } from "../../testing/sample-postcard.ts";
 import { createSceneQueue } from "./scene-queue.ts";
 import type { News } from "./scenes.ts";
 
@@ -54,7 +55,7 @@ test("on a busy network, the first minute is lively, and then there is a scene e
 
 test("a network that repeats itself gets each joke, postcard and wave played once in half an hour", () => {
   const { playAt } = createHill();
-  const card = { id: "", from: "ben", message: "soup?", atMs: 0, answer: "", hops: [] };
+  const card = samplePostcard("ben", "soup?");
   const postcard: News = { ...between("ben", "me"), type: "postcard-carried", card };
   const played = Array.from({ length: 1800 }, (_, second) =>
     playAt(second, tease(`nara-${second}`, "me", "the same joke"), wave("fox", "me"), postcard),

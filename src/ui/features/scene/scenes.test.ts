@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { scene as english } from "../../../locales/en/scene.ts";
 import { scene as spanish } from "../../../locales/es/scene.ts";
 import { playedNews, quietView, sampleNames } from "../../testing/sample-news.ts";
+import { samplePostcard } from "../../testing/sample-postcard.ts";
 import { type News, scenes, sentenceOf } from "./scenes.ts";
 
 const view = quietView(1e12);
@@ -32,7 +33,7 @@ test("the sentence says that my postcard is back only after the scene has shown 
 
 test("a postcard mentions my nara only if it contains its whole name", () => {
   const sentence = (message: string) => {
-    const card = { id: "", from: "fox", atMs: 0, answer: "", hops: [], message };
+    const card = samplePostcard("fox", message);
     return sentenceOf(english, [{ ...base, type: "postcard-carried", card }], "ann");
   };
   expect(sentence("welcome back, ann!")).toBe("fox's postcard mentions you");

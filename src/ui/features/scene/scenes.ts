@@ -96,6 +96,7 @@ export function sentenceOf(
     case "postcard-home":
       return isOpening ? sentences.postcardTravels : sentences.postcardHome(news.card.hops.length);
     case "postcard-carried":
+      if (news.card.from.role === "forwarder") return sentences.postcardPassedOn(news.actor);
       // A postcard has no address, but its text may name my nara.
       return news.card.message.split(/[^\w-]+/).includes(myName)
         ? sentences.postcardNamesMe(news.actor)

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { loadCatalogue } from "../../../../locales/catalogue.ts";
 import { type Activity, fromReturnedCard } from "../../../base/activity.ts";
 import type { NaraKind } from "../../../base/names.ts";
+import { samplePostcard } from "../../../testing/sample-postcard.ts";
 import { sampleView } from "../../../testing/sample-view.ts";
 import { activitiesIn, gameSouvenir, postcardSouvenir } from "../../post/souvenir.ts";
 import { byImportance, storiesOf } from "./stories.ts";
@@ -132,7 +133,7 @@ test("the pats of one day are added up", () => {
 
 test("a resident's postcard is about me if it has the name that I chose", () => {
   const isAboutMe = (message: string) => {
-    const card = { id: "1", from: "owl", message, atMs: evening, hops: [], answer: "" as const };
+    const card = samplePostcard("owl", message);
     return stories([{ ...base(0, "owl"), type: "postcard-carried", card }])[0]?.isAboutMe;
   };
   expect([isAboutMe("welcome, Ana!"), isAboutMe("welcome, Ben!")]).toEqual([true, false]);

@@ -137,11 +137,11 @@ function wordingOf(
       return { text: texts.postcardHome, message, link: { view: "postcard", subject: id } };
     }
     case "postcard-carried": {
-      const { message } = activity.card;
+      const { message, from } = activity.card;
       // My nara carries every postcard, also those for others. Post opens the latest of each writer.
       const namesMe = [myName, context.myShownName].some((name) => message.includes(name));
       const isAboutMe = namesMe || kindOf(actor) === "person";
-      const text = texts.postcardFrom(actor);
+      const text = (from.role === "author" ? texts.postcardFrom : texts.postcardPassedOn)(actor);
       return { id: `postcard ${actor}`, text, message, link: answerLink(actor), isAboutMe };
     }
     case "game": {

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { loadCatalogue } from "../../../../locales/catalogue.ts";
 import type { Activity } from "../../../base/activity.ts";
 import type { Souvenir } from "../../../base/album.ts";
+import { samplePostcard } from "../../../testing/sample-postcard.ts";
 import { sampleChain, sampleView } from "../../../testing/sample-view.ts";
 import {
   checkpointSouvenir,
@@ -89,7 +90,7 @@ const answerOf = (actor: string, atMs: number): Activity => ({
 });
 const stampsOf = (received: readonly Activity[], answers: readonly string[] = []) => {
   const carried = answers.map((answer, at): Activity => {
-    const card = { id: `card ${at}`, from: "crow", message: "rain", atMs: at, answer, hops: [] };
+    const card = samplePostcard("crow", "rain", { id: `card ${at}`, atMs: at, answer });
     return { ...base, type: "postcard-carried", card };
   });
   return souvenirsIn([...carried, ...received], [signedByBob], view);

@@ -1,0 +1,17 @@
+/** A carried postcard for tests and the gallery. */
+import type { CarriedPostcard } from "../../nara/view/view.ts";
+
+export const samplePostcard = (
+  author: string,
+  message: string,
+  changes: Partial<CarriedPostcard> = {},
+): CarriedPostcard => ({
+  id: `card of ${author}`,
+  from: { name: author, key: `key of ${author}`, role: "author" },
+  message,
+  signedCard: "",
+  atMs: 0,
+  answer: "",
+  hops: [],
+  ...changes,
+});
