@@ -5,7 +5,7 @@
 name: nara-tab-cluster
 
 x-nats: &nats
-  image: nats:2
+  image: nats:2.14
   restart: unless-stopped
   # No port is published, so only the other containers can reach NATS.
   entrypoint:
@@ -48,7 +48,7 @@ services:
   server-2: *server
 
   caddy:
-    image: caddy:2
+    image: caddy:2.11
     restart: unless-stopped
     depends_on: [server-1, server-2]
     ports:

@@ -16,7 +16,7 @@ services:
       - souls:/var/lib/nara-tab
 
   caddy:
-    image: caddy:2
+    image: caddy:2.11
     restart: unless-stopped
     depends_on:
       - nara-tab

@@ -59,10 +59,10 @@ export async function startNatsServer(
 }
 
 /** Three nodes. JetStream may not have elected its leader yet. */
-export async function startNatsCluster(): Promise<NatsCluster> {
+export async function startNatsCluster(options: readonly string[] = []): Promise<NatsCluster> {
   const { first } = await freeRange();
   const routes = [0, 1, 2].map((index) => `nats://127.0.0.1:${first + index}`);
-  const common = ["--cluster_name", "nara", "--routes", routes.join(",")];
+  const common = ["--cluster_name", "nara", "--routes", routes.join(","), ...options];
   const nodes = await Promise.all(
     routes.map((route, index) =>
       startNatsServer(["--name", `node-${index}`, "--cluster", route, ...common]),

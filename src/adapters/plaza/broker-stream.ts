@@ -64,7 +64,7 @@ function openSocket(url: PlazaUrl, insecure: boolean): BrokerStream {
 }
 
 function openWebSocket(url: PlazaUrl, insecure: boolean): BrokerStream {
-  const socket = new WebSocket(url.address, ["mqtt"], {
+  const socket = new WebSocket(url.address + url.query, ["mqtt"], {
     rejectUnauthorized: !insecure,
     handshakeTimeout: openTimeoutMs,
     ...messageBounds(maxMessageBytes),

@@ -53,10 +53,8 @@ test("what is no plaza's URL is refused, and its credentials are not repeated", 
     const made = createNodePlaza({ url });
     return made.ok ? "accepted" : made.refusal;
   };
-  expect(refusalOf("plaza.example")).toMatch(/^"plaza.example" is not a URL/);
-  expect(refusalOf("http://plaza.example")).toMatch(
-    /^"http:\/\/plaza.example" is not the address of a plaza/,
-  );
+  expect(refusalOf("plaza.example")).toMatch(/^the address must begin with mqtt:/);
+  expect(refusalOf("http://plaza.example")).toMatch(/^the address must begin with mqtt:/);
   expect(refusalOf("http://me:secret@plaza.example")).not.toContain("secret");
   expect(refusalOf("mqtt://me:secret@")).not.toContain("secret");
 });

@@ -37,7 +37,7 @@ test("what the server says as it closes the WebSocket reaches the nara", async (
 test("an address that is no WebSocket's closes every attempt saying so", async () => {
   const plaza = createWebSocketPlaza({ url: "mqtt://me:secret@plaza.example" });
   expect(await reasonAt(plaza)).toBe(
-    `"mqtt://plaza.example" is not the address of a plaza. It must begin with ws:// or wss://`,
+    "the address must begin with ws:// or wss://, followed by HOST or HOST:PORT",
   );
 });
 

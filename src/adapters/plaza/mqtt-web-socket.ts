@@ -23,7 +23,7 @@ export interface WebSocketPlazaSettings extends Pick<MqttPlazaSettings, "texts">
 export function createWebSocketPlaza(settings: WebSocketPlazaSettings): Plaza {
   const parsed = parsePlazaUrl(settings.url, ["ws", "wss"]);
   if (!parsed.ok) return unusablePlaza(parsed.refusal);
-  const { address, user, password } = parsed.value;
+  const { address, query, user, password } = parsed.value;
   const openSocket = settings.openSocket ?? ((url, protocols) => new WebSocket(url, protocols));
   return createMqttPlaza({
     address,
@@ -31,7 +31,8 @@ export function createWebSocketPlaza(settings: WebSocketPlazaSettings): Plaza {
     password,
     texts: settings.texts,
     writeCache: false,
-    openConnection: () => connectionOn(openSocket(address, protocols), address, settings.texts),
+    openConnection: () =>
+      connectionOn(openSocket(address + query, protocols), address, settings.texts),
   });
 }
 

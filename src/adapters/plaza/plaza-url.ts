@@ -1,5 +1,6 @@
 /** Parses the URLs of plazas, and removes credentials from them. */
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { parseUrlWithCredentials } from "../url-credentials.ts";
 
 export type PlazaScheme = "mqtt" | "mqtts" | "ws" | "wss";
 
@@ -17,56 +18,37 @@ export interface PlazaUrl {
   /** Host name or IP address, without brackets. */
   readonly host: string;
   readonly port: number;
-  /** The URL without user and password. It may be shown and logged. */
+  /** The URL without user, password and query. It may be shown and logged. */
   readonly address: string;
+  /** The query of a WebSocket URL with its `?`, or "". Some brokers expect a token in it. */
+  readonly query: string;
   readonly user: string | undefined;
   readonly password: string | undefined;
 }
 
-/** Parses a broker's URL. The refusal is a short sentence that names what is wrong. */
+/** Parses a broker's URL. The error never quotes it, because any part of a malformed URL may be a secret. */
 export function parsePlazaUrl(
   text: string,
   schemes: readonly PlazaScheme[] = ["mqtt", "mqtts", "ws", "wss"],
 ): Outcome<PlazaUrl> {
   const prefixes = schemes.map((scheme) => `${scheme}://`).join(" or ");
-  if (!URL.canParse(text)) {
-    return refuse(`"${withoutCredentials(text)}" is not a URL. It must begin with ${prefixes}`);
-  }
-  const url = new URL(text);
-  const scheme = schemes.find((one) => url.protocol === `${one}:`);
-  if (scheme === undefined) {
+  const parsed = parseUrlWithCredentials(text);
+  const scheme = schemes.find((name) => parsed?.url.protocol === `${name}:`);
+  if (parsed === undefined || scheme === undefined)
+    return refuse(`the address must begin with ${prefixes}, followed by HOST or HOST:PORT`);
+  const { url, user, password } = parsed;
+  const hasPath = scheme === "ws" || scheme === "wss";
+  if (hasPath && /\/\/.*[/?#].*@/s.test(text))
     return refuse(
-      `"${withoutCredentials(text)}" is not the address of a plaza. It must begin with ${prefixes}`,
+      'the address is ambiguous. In a password, write "/", "?" and "#" as %2F, %3F and %23. In a path, write "@" as %40',
     );
-  }
-  const host = url.hostname.replace(/^\[(.*)\]$/, "$1");
-  if (host === "") return refuse(`"${withoutCredentials(text)}" has no host`);
-  const user = decoded(url.username);
-  const password = decoded(url.password);
-  if (user === undefined || password === undefined) {
-    return refuse("the user or password in the plaza's URL is not percent-encoded");
-  }
-  const port = url.port === "" ? defaultPorts[scheme] : Number(url.port);
-  const path = scheme === "ws" || scheme === "wss" ? `${url.pathname}${url.search}` : "";
   return accept({
     scheme,
-    host,
-    port,
-    address: `${scheme}://${url.host}${path}`,
-    user: user === "" ? undefined : user,
-    password: password === "" ? undefined : password,
+    host: url.hostname.replace(/^\[(.*)\]$/, "$1"),
+    port: url.port === "" ? defaultPorts[scheme] : Number(url.port),
+    address: `${scheme}://${url.host}${hasPath ? url.pathname : ""}`,
+    query: hasPath ? url.search : "",
+    user,
+    password,
   });
-}
-
-function decoded(text: string): string | undefined {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return undefined;
-  }
-}
-
-/** For error messages. The text may not be a URL. */
-function withoutCredentials(text: string): string {
-  return text.replace(/^([a-z]+:\/\/)?.*@/is, "$1").slice(0, 200);
 }

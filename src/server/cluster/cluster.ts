@@ -1,7 +1,7 @@
 /** What a server shares with the others of its cluster (docs/explanation/server.md). A server alone has the same parts. */
 
 import type { Outcome } from "../../nara/base/outcome.ts";
-import { accept } from "../../nara/base/outcome.ts";
+import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { ServerContext } from "../base/context.ts";
 import { openStore } from "../store/data-folder.ts";
 import type { Store } from "../store/store.ts";
@@ -10,6 +10,7 @@ import type { Leases } from "./leases.ts";
 import { createLeases, soleLeases } from "./leases.ts";
 import { createMemoryBus } from "./memory-bus.ts";
 import { createNatsBus } from "./nats-bus.ts";
+import type { NatsCredentialOptions } from "./nats-credentials.ts";
 import { openNatsLink } from "./nats-link.ts";
 import { createNatsStore } from "./nats-store.ts";
 
@@ -20,7 +21,7 @@ export interface Cluster {
   close(): Promise<void>;
 }
 
-export interface ClusterSettings {
+export interface ClusterSettings extends NatsCredentialOptions {
   /** Empty for a server alone. */
   readonly nats: readonly string[];
   /** For a server alone. Undefined keeps everything in memory. */
@@ -31,15 +32,20 @@ export interface ClusterSettings {
 /** Refuses if NATS cannot be used, or if a folder that the operator has named cannot be used. */
 export async function openCluster(
   context: ServerContext,
-  { nats, dataDir, isDataDirNamed }: ClusterSettings,
+  { nats, dataDir, isDataDirNamed, ...credentials }: ClusterSettings,
 ): Promise<Outcome<Cluster>> {
   if (nats.length === 0) {
     const store = await openStore(context, dataDir, isDataDirNamed);
     return store.ok ? accept(clusterOf(store.value, createMemoryBus(), soleLeases)) : store;
   }
-  const link = await openNatsLink({ ...context, urls: nats });
+  const link = await openNatsLink({ ...context, urls: nats, credentials });
   if (!link.ok) return link;
   const store = createNatsStore(link.value, context.log);
+  const error = await store.prepare();
+  if (error !== undefined) {
+    await store.close().then(link.value.close);
+    return refuse(error);
+  }
   const bus = createNatsBus(link.value, context.log);
   const cluster = clusterOf(store, bus, createLeases(context, store));
   return accept({ ...cluster, close: () => cluster.close().then(link.value.close) });

@@ -15,7 +15,7 @@ import type { Log } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
 import { type Bus, type BusAnswer, maxBusMessageBytes } from "./bus.ts";
 import { createMemoryBus } from "./memory-bus.ts";
-import { answersPing, type NatsLink } from "./nats-link.ts";
+import { answersPing, type NatsLink, subjectRoot } from "./nats-link.ts";
 import { createOpenRequests } from "./open-requests.ts";
 import { createPieceJoiner, cutIntoPieces } from "./pieces.ts";
 
@@ -25,7 +25,6 @@ interface NatsListener {
   subscription?: Subscription | undefined;
 }
 
-const root = "nara.2";
 /** The status that NATS sends when nobody listens to a subject (docs.nats.io, "no responders"). */
 const noRespondersCode = 503;
 const defaultMaxPayload = 1024 * 1024;
@@ -37,7 +36,7 @@ export function createNatsBus(link: NatsLink, log: Log): Bus {
   const local = createMemoryBus();
   const requests = createOpenRequests();
   const join = createPieceJoiner();
-  const inbox = `${root}.answer.${randomUUID()}.`;
+  const inbox = `${subjectRoot}.answer.${randomUUID()}.`;
   const listeners = new Set<NatsListener>([{ subject: `${inbox}*`, onPiece: onAnswerPiece }]);
   let isClosed = false;
   let unconfirmedBytes = 0;
@@ -155,5 +154,5 @@ async function firstAnswer(
 /** NATS limits the length of a subject, and gives a meaning to spaces, dots, `*` and `>`. */
 const natsSubject = (subject: string): string =>
   subject.length <= maxPlainSubjectLength
-    ? `${root}.to.=${Buffer.from(subject).toString("base64url")}`
-    : `${root}.to.${createHash("sha256").update(subject).digest("hex")}`;
+    ? `${subjectRoot}.to.=${Buffer.from(subject).toString("base64url")}`
+    : `${subjectRoot}.to.${createHash("sha256").update(subject).digest("hex")}`;

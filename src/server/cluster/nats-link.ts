@@ -4,17 +4,28 @@
  * The reconnection of the NATS client is off. It has one password for all addresses, and waits for ever to empty
  * its socket to a node that hangs.
  */
-import { createConnection } from "node:net";
+import { createConnection, isIP } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import { connect, type NatsConnection } from "@nats-io/transport-node";
+import { connect as connectTls } from "node:tls";
+import { connect, type NatsConnection, PermissionViolationError } from "@nats-io/transport-node";
+import type { UrlWithCredentials } from "../../adapters/url-credentials.ts";
 import { errorMessage } from "../../nara/base/error-message.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Log } from "../../nara/base/ports.ts";
+import { createWarn } from "../base/log.ts";
+import {
+  authenticatorOfUrl,
+  loadNatsCredentials,
+  type NatsCredentialOptions,
+  type NatsCredentials,
+  parseNatsUrl,
+} from "./nats-credentials.ts";
 
-export interface NatsParts {
+export interface NatsLinkOptions {
   /** Each is `nats://[user:password@]host[:port]` or `tls://…`. */
   readonly urls: readonly string[];
+  readonly credentials?: NatsCredentialOptions;
   readonly log: Log;
 }
 
@@ -31,9 +42,12 @@ export interface NatsLink {
 }
 
 interface NatsNode {
-  readonly url: URL;
+  readonly address: UrlWithCredentials;
   readonly connection: NatsConnection;
 }
+
+/** All subjects of the bus, and the inbox for responses, begin with this. */
+export const subjectRoot = "nara.2";
 
 const defaultPort = 4222;
 const checkEveryMs = 500;
@@ -43,38 +57,62 @@ const connectTimeoutMs = 2_000;
 const troubleAfterMs = 10_000;
 
 /** Refuses if no address answers now. Later it tries for ever. */
-export async function openNatsLink({ urls, log }: NatsParts): Promise<Outcome<NatsLink>> {
-  const addresses = urls.map((url) => new URL(url));
-  const first = await connectToFirst(addresses);
+export async function openNatsLink({
+  urls,
+  credentials = {},
+  log,
+}: NatsLinkOptions): Promise<Outcome<NatsLink>> {
+  const addresses: UrlWithCredentials[] = [];
+  for (const parsed of urls.map(parseNatsUrl)) {
+    if (!parsed.ok) return parsed;
+    addresses.push(parsed.value);
+  }
+  const first = await connectToFirst(addresses, credentials);
   if (!first.ok) return first;
   const [changes, losses] = [createListeners<void>(), createListeners<string>()];
   const warn = (text: string): void => log({ level: "warn", service: "nats", text });
+  const warnRarely = createWarn(log, () => performance.now());
   let node = first.value;
   let trouble = "";
   let isClosed = false;
 
   async function replaceNode(): Promise<void> {
-    const lost = node.url;
-    warn(`NATS at ${nameOf(lost)} is lost`);
+    const lost = node.address;
+    const cause = await node.connection.closed();
+    warn(`NATS at ${nameOf(lost)} is lost${cause ? `: ${cause.message}` : ""}`);
     const timer = setTimeout(() => {
       trouble = `NATS cannot be reached at ${addresses.map(nameOf).join(", ")}`;
       warn(trouble);
       losses.notify(trouble);
     }, troubleAfterMs).unref();
     while (!isClosed && node.connection.isClosed()) {
-      const next = await connectToFirst([...addresses.filter((url) => url !== lost), lost]);
+      const others = addresses.filter((address) => address !== lost);
+      const next = await connectToFirst([...others, lost], credentials);
       if (next.ok) node = next.value;
-      else await sleep(checkEveryMs, undefined, { ref: false });
+      else {
+        if (trouble !== "") warnRarely("nats", next.refusal);
+        await sleep(checkEveryMs, undefined, { ref: false });
+      }
     }
     clearTimeout(timer);
     trouble = "";
     if (isClosed) return node.connection.close();
     changes.notify();
-    warn(`NATS is back, at ${nameOf(node.url)}`);
+    warn(`NATS is back, at ${nameOf(node.address)}`);
+  }
+
+  /** NATS reports some errors without a reference to their cause, such as the limit on subscriptions. */
+  async function logErrors(connection: NatsConnection): Promise<void> {
+    for await (const status of connection.status()) {
+      // Permissions are probed at the start, which reports them in one line.
+      if (status.type === "error" && !(status.error instanceof PermissionViolationError))
+        warnRarely("nats", `NATS reports: ${status.error.message}`);
+    }
   }
 
   async function watch(): Promise<void> {
     while (!isClosed) {
+      void logErrors(node.connection);
       while (await answersPing(node.connection))
         await sleep(checkEveryMs, undefined, { ref: false });
       await node.connection.close();
@@ -96,38 +134,68 @@ export async function openNatsLink({ urls, log }: NatsParts): Promise<Outcome<Na
   });
 }
 
-async function connectToFirst(addresses: readonly URL[]): Promise<Outcome<NatsNode>> {
+/** The files of the credentials are read each time, so they can be rotated without a restart. */
+async function connectToFirst(
+  addresses: readonly UrlWithCredentials[],
+  options: NatsCredentialOptions,
+): Promise<Outcome<NatsNode>> {
+  const credentials = loadNatsCredentials(options);
+  if (!credentials.ok) return credentials;
+  const { authenticator, tls } = credentials.value;
   const refusals: string[] = [];
   // All are asked at the same time, so that several nodes that hang cost one timeout.
-  for (const [url, greeting] of addresses.map((url) => [url, greetingProblem(url)] as const)) {
+  const probes = addresses.map((address) => [address, greetingProblem(address.url, tls)] as const);
+  for (const [address, greeting] of probes) {
+    const { url } = address;
     try {
       const problem = await greeting;
       if (problem !== "") throw new Error(problem);
+      // Without `host`, Node would verify the certificate of an IP address against "localhost".
+      const tlsOptions = { ...tls, host: hostOf(url) };
       const connection = await connect({
         servers: url.host,
-        ...(url.username === "" ? {} : { user: decodeURIComponent(url.username) }),
-        ...(url.password === "" ? {} : { pass: decodeURIComponent(url.password) }),
-        ...(url.protocol === "tls:" ? { tls: {} } : {}),
+        authenticator: authenticator ?? authenticatorOfUrl(address),
+        ...(url.protocol === "tls:" || tls !== undefined ? { tls: tlsOptions } : {}),
+        inboxPrefix: `${subjectRoot}.inbox`,
         name: "nara-tab",
         noEcho: true,
         reconnect: false,
         timeout: connectTimeoutMs,
       });
-      if (connection.info?.jetstream) return accept({ url, connection });
+      if (connection.info?.jetstream) return accept({ address, connection });
       await connection.close();
       throw new Error("it has no JetStream. Start it with --jetstream");
     } catch (error) {
-      refusals.push(`NATS at ${nameOf(url)} cannot be used: ${errorMessage(error)}`);
+      refusals.push(`NATS at ${nameOf(address)} cannot be used: ${explainError(error)}`);
     }
   }
   return refuse(refusals.join("; "));
 }
 
+function explainError(error: unknown): string {
+  const message = errorMessage(error);
+  if (/self.signed|unable to (verify|get)/.test(message))
+    return `${message}. Give the certificate of its CA with --nats-tlsca`;
+  if (/alert (bad certificate|certificate|unknown ca)/.test(message))
+    return "it requires a valid client certificate (--nats-tlscert and --nats-tlskey)";
+  if (/wrong version number/.test(message)) return "it does not expect --nats-tlsfirst";
+  if (/Authorization Violation/.test(message))
+    return `${message}. The credentials are missing, wrong or expired`;
+  return message;
+}
+
 /** "" if the node greets a new socket. The NATS client could leave its socket open if it does not. */
-function greetingProblem({ hostname, port }: URL): Promise<string> {
-  const socket = createConnection(Number(port || defaultPort), hostname.replace(/^\[|\]$/g, ""));
+function greetingProblem(url: URL, tls: NatsCredentials["tls"]): Promise<string> {
+  const target = { host: hostOf(url), port: Number(url.port || defaultPort) };
+  const servername = isIP(target.host) ? "" : target.host;
+  const socket = tls?.handshakeFirst
+    ? connectTls({ ...target, ...tls, servername })
+    : createConnection(target);
   return new Promise<string>((resolve) => {
-    socket.setTimeout(connectTimeoutMs, () => resolve("timeout"));
+    socket.setTimeout(connectTimeoutMs, () => {
+      const mayAwaitTls = !socket.connecting && !tls?.handshakeFirst;
+      resolve(mayAwaitTls ? "timeout. If it has handshake_first, add --nats-tlsfirst" : "timeout");
+    });
     socket.on("data", () => resolve(""));
     socket.on("error", (error) => resolve(errorMessage(error) || "connection failed"));
     socket.on("close", () => resolve("connection closed"));
@@ -146,5 +214,5 @@ export function answersPing(connection: NatsConnection): Promise<boolean> {
   });
 }
 
-/** The address without its password. */
-const nameOf = ({ protocol, host }: URL): string => `${protocol}//${host}`;
+const nameOf = ({ url }: UrlWithCredentials): string => `${url.protocol}//${url.host}`;
+const hostOf = ({ hostname }: URL): string => hostname.replace(/^\[|\]$/g, "");

@@ -8,28 +8,35 @@
  */
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import {
-  DiscardPolicy,
-  JetStreamApiError,
-  type JetStreamManager,
-  jetstreamManager,
-} from "@nats-io/jetstream";
-import { InvalidArgumentError, nanos } from "@nats-io/transport-node";
+import { JetStreamApiError, type JetStreamManager, jetstreamManager } from "@nats-io/jetstream";
+import { InvalidArgumentError } from "@nats-io/transport-node";
 import pLimit from "p-limit";
 import { errorMessage } from "../../nara/base/error-message.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
+import { createWarn, type Warn } from "../base/log.ts";
 import { createKeyQueues } from "../store/key-queues.ts";
 import type { Store, Table, TableSpec, WriteResult } from "../store/store.ts";
 import { bookkeepingBytes, maxKeyBytes } from "../store/store.ts";
+import { tables as catalogue } from "../store/tables.ts";
+import {
+  AccountLimitError,
+  type Bucket,
+  hasCode,
+  prepareBucket,
+  streamOf,
+  subjectPrefixOf,
+  validateConnection,
+} from "./nats-account.ts";
 import type { NatsLink } from "./nats-link.ts";
 
 /** From `errors.json` of nats-server. */
 const codes = {
-  noStream: [10059],
   noMessage: [10043, 10057],
   otherSequence: [10071, 10164],
   notStored: [10077],
+  /** The storage of the account or of the node is used up. */
+  noStorage: [10002, 10023],
   /** No leader, or the leader is too busy. */
   later: [10008, 10009, 10158, 10167],
 };
@@ -37,20 +44,34 @@ const attemptMs = 2000;
 const pauseMs = 250;
 /** The election of a leader takes up to 9 s, and may need a second round. */
 const troubleAfterMs = 20_000;
-/** For so long, NATS knows a write that is repeated by its id. */
-const repeatMs = 120_000;
 const operationsAtOnce = 32;
 
-export function createNatsStore(link: NatsLink, log: Log): Store {
-  const tables = new Map<string, ReturnType<typeof openTable>>();
+export interface NatsStore extends Store {
+  /** Waits until all tables exist. Returns the limit or permission of the account that prevents this, if any. */
+  prepare(): Promise<string | undefined>;
+}
+
+export function createNatsStore(link: NatsLink, log: Log): NatsStore {
+  const warn = createWarn(log, () => performance.now());
+  const tables = new Map<string, NatsTable>();
   let isClosed = false;
   /** Concurrent callers share one round of requests, so a flood on `/metrics` does not reach NATS. */
   let counting: Promise<PromiseSettledResult<readonly [string, number]>[]> | undefined;
+  const table = (spec: TableSpec) => {
+    const opened = tables.get(spec.name) ?? openTable(spec, link, log, warn, () => isClosed);
+    tables.set(spec.name, opened);
+    return opened;
+  };
   return {
-    table(spec) {
-      const table = tables.get(spec.name) ?? openTable(spec, link, log, () => isClosed);
-      tables.set(spec.name, table);
-      return table;
+    table,
+    async prepare() {
+      const nats = link.connection();
+      const error = nats && (await validateConnection(nats));
+      if (error !== undefined) return error;
+      const errors = await Promise.all(
+        Object.values(catalogue).map((spec) => table(spec).prepared),
+      );
+      return errors.find(Boolean);
     },
     async countEntries() {
       counting ??= Promise.allSettled(
@@ -70,34 +91,44 @@ export function createNatsStore(link: NatsLink, log: Log): Store {
   };
 }
 
+type Operation<Result> = (manager: JetStreamManager, bucket: Bucket) => Promise<Result>;
+
+interface NatsTable extends Table, Pick<Store, "trouble"> {
+  /** Resolves when the bucket exists, or with the limit of the account that prevents it. */
+  readonly prepared: Promise<string | undefined>;
+  settled(): Promise<unknown>;
+  size(): Promise<number>;
+}
+
 function openTable(
   spec: TableSpec,
   link: NatsLink,
   log: Log,
+  warn: Warn,
   isClosed: () => boolean,
-): Table & Pick<Store, "trouble"> & { settled(): Promise<unknown>; size(): Promise<number> } {
-  const stream = `KV_nara-${spec.name}`;
-  const root = `$KV.nara-${spec.name}.`;
+): NatsTable {
+  const stream = streamOf(spec);
+  const root = subjectPrefixOf(spec);
   const { inOrder, settled } = createKeyQueues();
   const inTurn = pLimit(operationsAtOnce);
   let waitingBytes = 0;
-  let bucket: Promise<void> | undefined;
+  let bucket: Promise<Bucket> | undefined;
+  let onAccountLimit: (error: string) => void = () => {};
   let failingSinceMs: number | undefined;
   let trouble = "";
 
-  async function attempt<Result>(ask: (manager: JetStreamManager) => Promise<Result>) {
+  async function attempt<Result>(ask: Operation<Result>) {
     const nats = link.connection();
     if (nats === undefined) throw new Error("there is no connection");
     const manager = await jetstreamManager(nats, { checkAPI: false, timeout: attemptMs });
-    const replicas = nats.info?.cluster === undefined ? 1 : 3;
-    bucket ??= prepareBucket(manager, { ...spec, stream, root, replicas });
-    await bucket;
-    return ask(manager);
+    bucket ??= prepareBucket(manager, spec, nats.info);
+    return ask(manager, await bucket);
   }
 
   function noteFailure(error: unknown): void {
     // The bucket may not exist yet, or NATS may have lost it.
     bucket = undefined;
+    if (error instanceof AccountLimitError) onAccountLimit(error.message);
     failingSinceMs ??= performance.now();
     if (trouble !== "" || performance.now() - failingSinceMs < troubleAfterMs) return;
     trouble = `NATS does not serve the table ${spec.name}: ${errorMessage(error)}`;
@@ -105,7 +136,7 @@ function openTable(
   }
 
   /** Repeats `ask` until it has a result. Undefined if it fails after the store was closed. */
-  const untilAnswered = <Result>(ask: (manager: JetStreamManager) => Promise<Result>) =>
+  const untilAnswered = <Result>(ask: Operation<Result>) =>
     inTurn(async () => {
       do {
         try {
@@ -143,15 +174,33 @@ function openTable(
     untilAnswered(({ streams }) => streams.getMessage(stream, { last_by_subj: subjectOf(key) }));
 
   /** @param lastSubjectSequence that of the entry which is replaced; 0 for none */
-  function publish(key: string, value: Uint8Array, lastSubjectSequence?: number) {
+  async function publish(key: string, value: Uint8Array, lastSubjectSequence?: number) {
     const expect = lastSubjectSequence === undefined ? {} : { lastSubjectSequence };
     const msgID = randomUUID();
-    return untilAnswered((manager) =>
-      manager
-        .jetstream()
-        .publish(subjectOf(key), value, { msgID, expect, timeout: attemptMs })
-        .then(() => "stored" as const, resultOfRefusal),
+    // This is checked only once, because a retried write may already be stored.
+    const result =
+      (await checkCapacity(key, value, lastSubjectSequence === 0)) ??
+      (await untilAnswered((manager) =>
+        manager
+          .jetstream()
+          .publish(subjectOf(key), value, { msgID, expect, timeout: attemptMs })
+          .then(() => "stored" as const, resultOfRefusal),
+      ));
+    if (result === "full")
+      warn("store", `the table ${spec.name} refuses writes: it is full, or the storage of NATS is`);
+    return result;
+  }
+
+  /** Undefined if the write may proceed. Without capacity, an entry can still be renewed or shrink. */
+  async function checkCapacity(key: string, value: Uint8Array, isCreate: boolean) {
+    if (spec.name === catalogue.leases.name) return undefined;
+    const fits = await untilAnswered((manager, { hasCapacity }) =>
+      hasCapacity(manager, value.length),
     );
+    if (fits !== false) return undefined;
+    const entry = await read(key);
+    if (entry && isCreate) return "exists";
+    return entry && entry.data.length >= value.length ? undefined : "full";
   }
 
   async function replace(key: string, expected: Uint8Array, value: Uint8Array) {
@@ -201,8 +250,12 @@ function openTable(
   }
 
   // A bucket with three replicas can only be created while three nodes run, so it does not wait for its first use.
-  if (!isClosed()) void untilAnswered(async () => {});
+  const prepared = new Promise<string | undefined>((resolve) => {
+    onAccountLimit = resolve;
+    if (!isClosed()) void untilAnswered(async () => undefined).then(resolve);
+  });
   return {
+    prepared,
     async get(key) {
       const entry = await onKey(key, 0, () => read(key));
       return entry ? new Uint8Array(entry.data) : undefined;
@@ -218,46 +271,15 @@ function openTable(
   };
 }
 
-interface BucketSpec extends TableSpec {
-  readonly stream: string;
-  readonly root: string;
-  readonly replicas: number;
-}
-
-/** Creates the bucket, or gives it the limits of this version. Several servers may do it at the same time. */
-async function prepareBucket({ streams }: JetStreamManager, spec: BucketSpec): Promise<void> {
-  const wanted = {
-    max_age: nanos(spec.keptMs),
-    max_msgs: spec.maxEntries,
-    duplicate_window: nanos(Math.min(repeatMs, spec.keptMs)),
-  };
-  const { config } = await streams.info(spec.stream).catch((error) => {
-    if (!hasCode(error, codes.noStream)) throw error;
-    return streams.add({
-      ...wanted,
-      name: spec.stream,
-      subjects: [`${spec.root}>`],
-      num_replicas: spec.replicas,
-      max_msgs_per_subject: 1,
-      discard: DiscardPolicy.New,
-      allow_rollup_hdrs: true,
-    });
-  });
-  if (config.max_age !== wanted.max_age || config.max_msgs !== wanted.max_msgs)
-    await streams.update(spec.stream, wanted);
-}
-
 /** @throws if the write may succeed later, or may have succeeded */
 function resultOfRefusal(error: unknown): WriteResult {
   if (error instanceof InvalidArgumentError) return "failed";
   if (!(error instanceof JetStreamApiError) || hasCode(error, codes.later)) throw error;
   if (hasCode(error, codes.otherSequence)) return "exists";
-  const isFull = hasCode(error, codes.notStored) && error.message.includes("maximum messages");
-  return isFull ? "full" : "failed";
+  const isAtLimit =
+    hasCode(error, codes.notStored) && /maximum (messages|bytes)/.test(error.message);
+  return isAtLimit || hasCode(error, codes.noStorage) ? "full" : "failed";
 }
-
-const hasCode = (error: unknown, wanted: readonly number[]): boolean =>
-  error instanceof JetStreamApiError && wanted.includes(error.code);
 
 /** A token ends after each space and slash, so that NATS can find the keys with such a prefix. None is empty. */
 const tokensOf = (key: string): readonly string[] =>

@@ -38,6 +38,8 @@ export function collectOptions(
   if (!fromArguments.ok) return fromArguments;
   const given = new Map([...readEnvironment(environment), ...fromArguments.value]);
   const file = given.get("config")?.text;
+  const misplaced = [...given].find(([name, { text }]) => isContentForPath(name, text))?.[1];
+  if (misplaced !== undefined) return refuse(needsPath(misplaced.label));
   if (file === undefined || given.has("help") || given.has("version")) return accept(given);
   const fromFile = readConfigFile(file);
   return fromFile.ok ? accept(new Map([...fromFile.value, ...given])) : fromFile;
@@ -60,6 +62,11 @@ export const argumentTypes = Object.fromEntries(
 );
 
 const isOption = (name: string): name is OptionName => Object.hasOwn(optionTable, name);
+
+/** Errors about a file show its path. So a key, a URL or JSON in its place must be refused before. */
+const isContentForPath = (name: OptionName, text: string): boolean =>
+  (name === "config" || "isPath" in optionTable[name]) && /\n|-----BEGIN|:\/\/|^\s*\{/.test(text);
+const needsPath = (label: string): string => `${label} must be the path of a file or folder`;
 
 function readEnvironment(environment: Environment): GivenOptions {
   const given = new Map<OptionName, GivenOption>();
@@ -86,12 +93,17 @@ function readArguments(args: readonly string[]): Outcome<GivenOptions> {
     tokens: true,
   });
   const given = new Map<OptionName, GivenOption>();
+  let previous: string | undefined;
   for (const token of tokens) {
     if (token.kind !== "option" || !isOption(token.name) || token.rawName !== `--${token.name}`) {
-      const word = args[token.index] ?? "";
-      return refuse(`unknown option ${quoted(word.replace(/=.*$/s, ""))} (see --help)`);
+      // A word that does not look like an option may be a secret, or the rest of one that has a space.
+      const [word] = /^(--[a-z][a-z-]*|-[a-zA-Z])(?==|$)/.exec(args[token.index] ?? "") ?? [];
+      if (word !== undefined) return refuse(`unknown option ${quoted(word)} (see --help)`);
+      const where = previous === undefined ? "before the options" : `after ${previous}`;
+      return refuse(`unexpected argument ${where}. Quote values that contain spaces (see --help)`);
     }
     const { name, rawName: label, value, inlineValue } = token;
+    previous = label;
     const row = optionTable[name];
     if (!("value" in row)) {
       if (value !== undefined) return refuse(`${label} takes no value`);
@@ -137,6 +149,7 @@ function readConfigFile(file: string): Outcome<GivenOptions> {
     if (value === false && !("value" in optionTable[name])) continue;
     const text = textOfValue(optionTable[name], value);
     if (text === undefined) return refuse(`${label} must be ${wantedType(optionTable[name])}`);
+    if (isContentForPath(name, text)) return refuse(needsPath(label));
     const isPath = "isPath" in optionTable[name] && text !== "off";
     given.set(name, { text: isPath ? resolve(dirname(file), text) : text, label });
   }
@@ -163,8 +176,11 @@ const wantedType = ({ value, isList }: OptionRow): string => {
   return isList ? "text or a list of texts" : "text or a number";
 };
 
-/** Quotes text in one line. Removes a password that a mistyped URL may contain. */
+/** Quotes text in one line. Of a URL, it omits everything that may be a credential. */
 export function quoted(text: string): string {
-  const clean = text.replace(/[\p{C}\s]+/gu, " ").replace(/^([a-z]+:\/\/)?.*@/i, "$1");
+  const clean = text
+    .replace(/[\p{C}\s]+/gu, " ")
+    .replace(/^([a-z]+:\/\/)?.*@/i, "$1")
+    .replace(/(:\/\/[^:?]*)(\?|:(?!\d+(\/|$))).*/, "$1…");
   return JSON.stringify(clean.length > 80 ? `${clean.slice(0, 80)}…` : clean);
 }

@@ -13,6 +13,7 @@ import { meshPort } from "../../nara/mesh/wire/address.ts";
 import { ipRangesOf, loopbackRanges, privateRanges } from "../base/ip-ranges.ts";
 import { limits } from "../base/limits.ts";
 import { logFormats } from "../base/log.ts";
+import { parseNatsUrl } from "../cluster/nats-credentials.ts";
 import { readEgressList } from "../relay/egress-list.ts";
 import { readIpv4Prefix } from "../relay/slots.ts";
 
@@ -159,13 +160,10 @@ const domain = v.pipe(
   v.maxLength(180, "must be a domain like relay.example"),
 );
 
-const natsUrl = v.pipe(
-  v.string(),
-  v.check(
-    (text) => /^(nats|tls):\/\//.test(text) && URL.canParse(text) && new URL(text).hostname !== "",
-    "must be like nats://127.0.0.1:4222",
-  ),
-);
+const natsUrl = readBy((text) => {
+  const parsed = parseNatsUrl(text);
+  return parsed.ok ? accept(text) : parsed;
+});
 
 /** An origin without a path, because browsers send it so. */
 const origin = v.pipe(
@@ -399,6 +397,67 @@ export const optionTable = {
     isList: true,
     help: "NATS with JetStream, which makes several servers one and keeps all their data: nats://… or tls://…; its nodes with commas",
     schema: listOf(natsUrl, beforeUrl),
+  },
+  "nats-user": {
+    needs: "nats",
+    excludes: ["nats-token", "nats-nkey", "nats-creds"],
+    value: "USER",
+    help: "user at NATS",
+    schema: anyText,
+  },
+  "nats-password": {
+    needs: "nats-user",
+    value: "PASSWORD",
+    help: "password of that user",
+    schema: anyText,
+  },
+  "nats-token": {
+    needs: "nats",
+    excludes: ["nats-nkey", "nats-creds"],
+    value: "TOKEN",
+    help: "token for NATS",
+    schema: anyText,
+  },
+  "nats-nkey": {
+    needs: "nats",
+    excludes: ["nats-creds"],
+    value: "FILE",
+    help: "file with the NKey seed of a NATS user",
+    schema: anyText,
+    isPath: true,
+  },
+  "nats-creds": {
+    needs: "nats",
+    value: "FILE",
+    help: "credentials file of a NATS user, with its JWT and seed",
+    schema: anyText,
+    isPath: true,
+  },
+  "nats-tlsca": {
+    needs: "nats",
+    value: "FILE",
+    help: "certificates in PEM format of the CA of NATS, instead of the public CAs",
+    schema: anyText,
+    isPath: true,
+  },
+  "nats-tlscert": {
+    needs: "nats-tlskey",
+    value: "FILE",
+    help: "client certificate for NATS in PEM format",
+    schema: anyText,
+    isPath: true,
+  },
+  "nats-tlskey": {
+    needs: "nats-tlscert",
+    value: "FILE",
+    help: "private key of that certificate",
+    schema: anyText,
+    isPath: true,
+  },
+  "nats-tlsfirst": {
+    needs: "nats",
+    help: "start TLS before the greeting of NATS (handshake_first)",
+    schema: onOrOff,
   },
   api: {
     value: "PORT",

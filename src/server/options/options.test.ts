@@ -140,7 +140,7 @@ test("mesh addresses contain the public host name if others can reach the mesh p
 test("a wrong option is refused in one line that names it", () => {
   const cases: readonly (readonly [string, RegExp])[] = [
     ["--prot 80", /^unknown option "--prot"/],
-    ["8080", /^unknown option "8080"/],
+    ["8080", /^unexpected argument before the options/],
     ["--port", /^--port needs a value/],
     ["--port --verbose", /^--port needs a value/],
     ["--port 65536", /^--port must be 0 to 65535, not "65536"/],
@@ -157,11 +157,9 @@ test("a wrong option is refused in one line that names it", () => {
     ["--api 0 --residents 0", /^--api opens a web API for each resident/],
     ["--quiet-hours 22-7", /^--quiet-hours must be like 22:00-07:00, not "22-7"/],
     ["--quiet-hours 22:00-24:00", /^--quiet-hours must be like/],
-    [
-      "--plaza http://plaza.example",
-      /^--plaza: "http:\/\/plaza.example" is not the address of a plaza/,
-    ],
-    ["--plaza plaza", /^--plaza: "plaza" is not a URL/],
+    ["--plaza http://plaza.example", /^--plaza: the address must begin with mqtt:/],
+    ["--plaza plaza", /^--plaza: the address must begin with mqtt:/],
+    ["--plaza wss://me:a/b@plaza.example", /^--plaza: the address is ambiguous.* %2F/],
     ["--host a/b", /^--host must be an address, not "a\/b"/],
     ["--public-url nara.example", /^--public-url must be like https:\/\/nara.example, not "nara/],
     ["--public-url https://a.example/x", /^--public-url must be like https:\/\/nara.example/],
@@ -179,10 +177,9 @@ test("a wrong option is refused in one line that names it", () => {
       "--mesh-cidr 127.1.0.0/16 --mesh-ports 1-2",
       /^--mesh-ports and --mesh-cidr cannot be used together/,
     ],
-    [
-      "--nats redis://me:hunter2@a",
-      /^--nats must be like nats:\/\/127.0.0.1:4222, not "redis:\/\/a"/,
-    ],
+    ["--nats redis://a", /^--nats: each address must be like nats:/],
+    ["--nats nats://a --nats-password b", /^--nats-password needs --nats-user too/],
+    ["--nats nats://a --nats-token b --nats-creds c", /^--nats-token and --nats-creds cannot/],
     ["--tls-cert cert.pem", /^--tls-cert needs --tls-key too/],
     ["--tls-key key.pem", /^--tls-key needs --tls-cert too/],
     ["--log-format xml", /^--log-format must be text or json/],
@@ -199,11 +196,46 @@ test("a wrong option is refused in one line that names it", () => {
   expect(refusalOf("--verbose", { NARA_TAB_PORT: "http" })).toMatch(/^NARA_TAB_PORT must be/);
 });
 
-test("a refusal never repeats a password", () => {
-  expect(refusalOf("--plaza-password=hunter2")).not.toContain("hunter2");
-  expect(refusalOf("--plaza http://me:hunter2@plaza.example")).not.toContain("hunter2");
-  expect(refusalOf("--plaza me:hunter2@plaza.example")).not.toContain("hunter2");
-  expect(refusalOf("mqtt://me:hunter2@plaza.example")).not.toContain("hunter2");
+test.for([
+  "--plaza-password=XX",
+  "--plaza-password XX",
+  "-pXX",
+  "--plaza-pass XX XX",
+  "--plaza http://me:XX@plaza.example",
+  "--plaza me:XX@plaza.example",
+  "--plaza mqtt://me:XX",
+  "--plaza wss://me:1/XX@plaza.example",
+  "--nats nats://me:XX,x://XX@a",
+  "--nats nats://me:XX@XX,XX/XX@a:port",
+  "--nats nats://me:XX/XX",
+  "--port nats://me:XX",
+  "--allow-egress nats://me:XX,XX@a",
+  "--trust-proxy nats://me:XX,XX@a",
+  "--public-url https://a.example/?token=XX",
+  "--config nats://me:XX@a",
+  '--config {"nats-token":"XX"}',
+  "--tls-cert a --tls-key=-----BEGIN\nXX",
+  "mqtt://me:XX@plaza.example",
+])("the error for %j contains no part of the secret", (line) => {
+  expect(refusalOf(line)).not.toMatch(/XX|^accepted$/);
+});
+
+test.for(["p@ss,w/rd", "a#b?c", "100%", "a:b", "123/x", "é\\"])(
+  "the password %s works in a URL, with or without percent-encoding",
+  (password) => {
+    for (const written of [password, encodeURIComponent(password)]) {
+      expect(optionsOf(`--plaza mqtt://me:${written}@one,mqtt://two`).plaza).toMatchObject([
+        { address: "mqtt://one", user: "me", password },
+        { address: "mqtt://two" },
+      ]);
+    }
+  },
+);
+
+test("the query of a plaza's URL is not part of the address that is shown", () => {
+  expect(optionsOf("--plaza wss://one/mqtt?token=a").plaza).toMatchObject([
+    { address: "wss://one/mqtt", query: "?token=a" },
+  ]);
 });
 
 test("the help text contains options with their default values and their environment variables", () => {

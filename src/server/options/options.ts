@@ -125,7 +125,7 @@ function readValues(given: GivenOptions, isOnPlatform: boolean): Outcome<Values>
     const { text, label } = given.get(name) ?? { text: standard, label: `--${name}` };
     if (text === undefined) continue;
     const parsed = v.safeParse(schema, text, { abortEarly: true });
-    if (!parsed.success) return refuse(`${label}${valueRefusal(parsed.issues[0], text)}`);
+    if (!parsed.success) return refuse(`${label}${valueRefusal(name, parsed.issues[0], text)}`);
     values[name.replace(/-(.)/g, (_, letter) => letter.toUpperCase())] = parsed.output;
   }
   // Each value was read by the schema of its own option.
@@ -133,7 +133,14 @@ function readValues(given: GivenOptions, isOnPlatform: boolean): Outcome<Values>
 }
 
 /** The part of a refusal that follows the name of the option. */
-function valueRefusal({ type, message, input }: v.BaseIssue<unknown>, given: string): string {
+function valueRefusal(
+  name: OptionName,
+  { type, message, input }: v.BaseIssue<unknown>,
+  given: string,
+): string {
+  // The errors of these two quote nothing. At any other option, a URL with credentials is misplaced.
+  if (given.includes("@") && name !== "plaza" && name !== "nats")
+    return " has an invalid value, which is not shown because it may contain a password";
   if (type === "raw_transform") return `: ${message}`;
   return ` ${message}, not ${quoted(typeof input === "string" ? input : given)}`;
 }

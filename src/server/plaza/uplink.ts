@@ -65,10 +65,10 @@ export async function openUplink(
   let attempts = 0;
   const latestAddress = (): string => urls[(attempts - 1) % urls.length]?.address ?? "";
 
-  const connect = ({ address, user, password }: PlazaUrl): Promise<Outcome<OpenLink>> =>
+  const connect = ({ address, query, user, password }: PlazaUrl): Promise<Outcome<OpenLink>> =>
     new Promise((resolve) => {
       const plaza = createNodePlaza({
-        url: address,
+        url: address + query,
         user,
         password,
         rejectUnauthorized: !insecure,
