@@ -11,6 +11,8 @@ FROM node:lts-slim
 COPY --from=build /opt/nara-tab/package.json /opt/nara-tab/
 COPY --from=build /opt/nara-tab/node_modules /opt/nara-tab/node_modules
 COPY --from=build /opt/nara-tab/dist /opt/nara-tab/dist
+# For administration commands: docker exec CONTAINER nara-tab status
+RUN chmod +x /opt/nara-tab/dist/server/main.js && ln --symbolic /opt/nara-tab/dist/server/main.js /usr/local/bin/nara-tab
 # The server has its data folder, with the souls of its residents, in its working directory.
 RUN install --directory --owner node --group node /var/lib/nara-tab
 WORKDIR /var/lib/nara-tab

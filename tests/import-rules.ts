@@ -93,6 +93,7 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "relay",
     "options",
     "residents",
+    "admin",
     "web",
     "",
   ],

@@ -30,6 +30,7 @@ await run(
     environment: process.env,
     print: (text) => console.log(text),
     printError: (line) => console.error(line),
+    openStreams: () => ({ stdin: process.stdin, stdout: process.stdout }),
     exit: (code) => process.exit(code),
     onSignal: (listener) => {
       process.on("SIGINT", listener);

@@ -1,3 +1,4 @@
+import { PassThrough } from "node:stream";
 import { expect, test } from "vitest";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import { type ProcessPorts, run, type StartServer } from "./run.ts";
@@ -28,6 +29,7 @@ function fakeProcess(line = ""): FakeProcess {
     environment: {},
     print: (text) => printed.push(text),
     printError: (text) => errors.push(text),
+    openStreams: () => ({ stdin: new PassThrough(), stdout: new PassThrough() }),
     exit,
     onSignal: (listener) => {
       signal = listener;

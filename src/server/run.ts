@@ -1,7 +1,8 @@
 /** Runs the server as a program: reads options, prints lines, handles signals and exits. */
 import type { Outcome } from "../nara/base/outcome.ts";
 import type { Log } from "../nara/base/ports.ts";
-import { parseCommandLine, runCommand } from "./admin/cli.ts";
+import { describeCommands, parseCommandLine, runCommand } from "./admin/cli.ts";
+import type { StandardStreams } from "./admin/command.ts";
 import { banner } from "./banner.ts";
 import { limits } from "./base/limits.ts";
 import { createLog, jsonLine, oneLine } from "./base/log.ts";
@@ -14,6 +15,7 @@ export interface ProcessPorts {
   readonly environment: Readonly<Record<string, string | undefined>>;
   print(text: string): void;
   printError(line: string): void;
+  openStreams(): StandardStreams;
   exit(code: number): void;
   /** SIGINT and SIGTERM. */
   onSignal(listener: () => void): void;
@@ -37,7 +39,8 @@ export async function run(ports: ProcessPorts, start: StartServer): Promise<void
   const command = parseOptions(optionArgs, ports.environment);
   if (!command.ok) return fail(command.refusal);
   if (command.value.type === "print") {
-    ports.print(command.value.text);
+    const { text, isHelp } = command.value;
+    ports.print(isHelp ? `${text}\n\n${describeCommands()}` : text);
     return ports.exit(0);
   }
   const { options, warnings } = command.value;
@@ -49,7 +52,10 @@ export async function run(ports: ProcessPorts, start: StartServer): Promise<void
       : ports.printError(`nara-tab: ${text}`);
   for (const text of warnings) log({ level: "warn", service: "options", text });
   if (invocation !== undefined) {
-    const result = await runCommand(invocation, options, log, ports.print);
+    const terminal = { ...ports.openStreams(), print: ports.print, printError: ports.printError };
+    const result = await runCommand(invocation, { options, log, terminal });
+    // Exiting would drop output that a slow pipe has not taken yet.
+    await new Promise((resolve) => terminal.stdout.write("", resolve));
     return result.ok ? ports.exit(0) : fail(result.refusal);
   }
 

@@ -10,6 +10,7 @@ import type { Log, Ports } from "../nara/base/ports.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { MemoryProfile } from "../nara/identity/memory-mode.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
+import { serveStatus } from "./admin/status.ts";
 import { createApi } from "./api/api.ts";
 import { openPushNotifier } from "./api/push-notifier.ts";
 import { createContext } from "./base/context.ts";
@@ -41,6 +42,7 @@ import { prepareResidents } from "./residents/own-residents.ts";
 import { chooseResidents } from "./residents/resident-souls.ts";
 import type { Resident } from "./residents/residents.ts";
 import { startWebsiteResidents, websiteMemory } from "./residents/website-residents.ts";
+import { upgradeFormat } from "./store/format.ts";
 import { openPatCounter } from "./web/pats.ts";
 import { createStaticPages } from "./web/static-pages.ts";
 import { startWebApis } from "./web/web-apis.ts";
@@ -98,9 +100,11 @@ async function startParts(
   // What the server keeps, and how it reaches other servers.
   const { store, bus, leases, close } = must(await openCluster(context, options));
   atStop(close);
+  must(await upgradeFormat(store));
   const isInCluster = options.nats.length > 0;
   const census = createCensus(context.clock, bus);
   atStop(census.stop);
+  atStop(serveStatus(bus, census));
   const souls = must(
     await chooseResidents({
       ...context,

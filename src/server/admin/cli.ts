@@ -3,11 +3,13 @@ import { parseArgs } from "node:util";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { createContext } from "../base/context.ts";
-import { openCluster } from "../cluster/cluster.ts";
 import { argumentTypes, quoted } from "../options/given-options.ts";
 import type { Options } from "../options/options.ts";
-import type { AdminArgs, AdminCommand } from "./command.ts";
+import { currentFormat, readFormat, upgradeFormat } from "../store/format.ts";
+import type { AdminArgs, AdminCommand, AdminDeps, ProcessDeps } from "./command.ts";
 import { adminCommands } from "./commands.ts";
+import { connectToData } from "./connect.ts";
+import { isServerRunning } from "./status.ts";
 
 export interface CommandLine {
   /** Undefined starts the server. */
@@ -18,8 +20,16 @@ export interface CommandLine {
 
 export interface Invocation extends AdminArgs {
   readonly name: string;
-  readonly command: AdminCommand;
+  readonly command: AdminCommand<ProcessDeps>;
 }
+
+export interface CommandOptions {
+  readonly options: Options;
+  readonly log: Log;
+  readonly terminal: Pick<ProcessDeps, "stdin" | "stdout" | "print" | "printError">;
+}
+
+const progressEveryMs = 2000;
 
 /** The command is the first argument that is neither an option nor the value of one. */
 export function parseCommandLine(args: readonly string[]): Outcome<CommandLine> {
@@ -46,31 +56,69 @@ export function parseCommandLine(args: readonly string[]): Outcome<CommandLine> 
   return accept({ invocation: { command, operands, switches, name }, optionArgs });
 }
 
-/** The lines of `--help` about commands. */
-export function describeCommands(): readonly string[] {
+/** The part of `--help` about commands. */
+export function describeCommands(): string {
   const commands = Object.entries(adminCommands);
   const width = Math.max(...commands.map(([name, command]) => usage(name, command).length));
-  return commands.map(
-    ([name, command]) => `  ${usage(name, command).padEnd(width)}  ${command.help}`,
-  );
+  return [
+    "nara-tab COMMAND [options]",
+    "",
+    "Administers the data that the same --data-dir, --souls or --nats names, also while the server runs.",
+    "",
+    ...commands.map(
+      ([name, command]) => `  ${usage(name, command).padEnd(width)}  ${command.help}`,
+    ),
+  ].join("\n");
 }
 
 export async function runCommand(
   { name, command, operands, switches }: Invocation,
-  options: Options,
-  log: Log,
-  print: (line: string) => void,
+  { options, log, terminal }: CommandOptions,
 ): Promise<Outcome<void>> {
   const required = command.operands.filter((operand) => !operand.startsWith("["));
   if (operands.length < required.length || operands.length > command.operands.length)
     return refuse(`usage: nara-tab ${usage(name, command)} [options]`);
   const context = createContext(log);
-  const cluster = await openCluster(context, { ...options, isDataDirNamed: true });
-  if (!cluster.ok) return cluster;
-  const { store, bus, close } = cluster.value;
-  const deps = { store, bus, clock: context.clock, print };
-  return command.run({ operands, switches }, deps).finally(close);
+  const connection = await connectToData(context, options, command.replacesData === true);
+  if (!connection.ok) return connection;
+  const { store, bus, close } = connection.value;
+  const { clock } = context;
+
+  let progressDueMs = clock.monotonicMs() + progressEveryMs;
+  const showProgress = (line: string): void => {
+    if (clock.monotonicMs() < progressDueMs) return;
+    progressDueMs = clock.monotonicMs() + progressEveryMs;
+    terminal.printError(line);
+  };
+  const deps = { ...terminal, store, bus, clock, options, showProgress };
+  const execute = async (): Promise<Outcome<void>> => {
+    const prepared = command.replacesData ? accept(undefined) : await prepareData(deps);
+    return prepared.ok ? command.run({ operands, switches }, deps) : prepared;
+  };
+
+  // Operations wait during an outage of the store, but an operator must get an answer.
+  let watchdog: NodeJS.Timeout | undefined;
+  const outage = new Promise<Outcome<void>>((resolve) => {
+    watchdog = setInterval(() => {
+      if (store.trouble() !== "") resolve(refuse(`${name} did not finish: ${store.trouble()}`));
+    }, 250);
+  });
+  try {
+    return await Promise.race([execute().finally(close), outage]);
+  } finally {
+    clearInterval(watchdog);
+  }
 }
 
-const usage = (name: string, { operands, switches = [] }: AdminCommand): string =>
+/** Migrates older data like a server, unless servers are using it. */
+async function prepareData({ store, bus }: AdminDeps): Promise<Outcome<void>> {
+  const format = await readFormat(store);
+  if (!format.ok) return format;
+  const isOlder = format.value !== "importing" && format.value < currentFormat;
+  if (isOlder && (await isServerRunning(bus)))
+    return refuse("the running server has an older version. Restart it with this one first");
+  return upgradeFormat(store);
+}
+
+const usage = (name: string, { operands, switches = [] }: AdminCommand<ProcessDeps>): string =>
   [name, ...operands, ...switches.map((flag) => `[--${flag}]`)].join(" ");

@@ -5,17 +5,20 @@
 import type { Outcome } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import type { Bus } from "../cluster/bus.ts";
+import type { Options } from "../options/options.ts";
 import type { Store } from "../store/store.ts";
 
-export interface AdminCommand {
+export interface AdminCommand<Deps = AdminDeps> {
   /** As `--help` shows them, in order: `NAME` is required, and `[NAME]` is optional. */
   readonly operands: readonly string[];
   /** Options without a value that only this command has, without their dashes. */
   readonly switches?: readonly string[];
   /** One line for `--help`. */
   readonly help: string;
+  /** The command replaces all data, so the data may be missing or have any format. */
+  readonly replacesData?: true;
   /** A refusal is one line for the operator, and makes the exit code 1. */
-  run(args: AdminArgs, deps: AdminDeps): Promise<Outcome<void>>;
+  run(args: AdminArgs, deps: Deps): Promise<Outcome<void>>;
 }
 
 export interface AdminArgs {
@@ -25,11 +28,24 @@ export interface AdminArgs {
 }
 
 export interface AdminDeps {
-  /** Accepts only the tables of the catalogue. */
   readonly store: Store;
   /** Reaches the running servers. While none runs, a request is refused with "nobody". */
   readonly bus: Pick<Bus, "publish" | "request">;
   readonly clock: Clock;
   /** Writes a line to standard output. Pass text from users through `oneLine` first. */
   print(line: string): void;
+}
+
+export interface StandardStreams {
+  readonly stdin: AsyncIterable<Uint8Array> & { readonly isTTY?: boolean };
+  readonly stdout: NodeJS.WritableStream & { readonly isTTY?: boolean };
+}
+
+/** What commands get besides `AdminDeps`. Few need it. */
+export interface ProcessDeps extends AdminDeps, StandardStreams {
+  readonly options: Options;
+  /** Writes a line to standard error. */
+  printError(line: string): void;
+  /** The same, but at most every few seconds, so call it for each step. */
+  showProgress(line: string): void;
 }

@@ -1,7 +1,11 @@
 /** All administration commands, in the order of `--help`. docs/how-to/administration.md describes them. */
-import type { AdminCommand } from "./command.ts";
+import type { AdminCommand, ProcessDeps } from "./command.ts";
+import { exportCommand } from "./export.ts";
+import { importCommand } from "./import.ts";
 import { statusCommand } from "./status.ts";
 
-export const adminCommands: Readonly<Record<string, AdminCommand>> = {
+export const adminCommands: Readonly<Record<string, AdminCommand<ProcessDeps>>> = {
   status: statusCommand,
+  export: exportCommand,
+  import: importCommand,
 };

@@ -1,14 +1,57 @@
-/** `nara-tab status` */
+/** `nara-tab status`, and the request with which any command finds out whether a server runs. */
+import { resolve } from "node:path";
+import * as v from "valibot";
+import { version } from "../../../package.json";
 import { accept } from "../../nara/base/outcome.ts";
+import type { Cancel } from "../../nara/base/ports.ts";
+import { limits } from "../base/limits.ts";
+import type { Bus } from "../cluster/bus.ts";
+import type { Census } from "../cluster/census.ts";
+import { currentFormat } from "../store/format.ts";
+import { decodeJson, encodeJson } from "../store/stored-json.ts";
 import { tables } from "../store/tables.ts";
-import type { AdminCommand } from "./command.ts";
+import type { AdminCommand, AdminDeps, ProcessDeps } from "./command.ts";
 
-export const statusCommand: AdminCommand = {
+const subject = "status";
+const statusSchema = v.object({ version: v.string(), servers: v.number(), visitors: v.number() });
+
+/** Each server responds with the numbers of the whole cluster. */
+export const serveStatus = (bus: Bus, census: Census): Cancel =>
+  bus.subscribe(subject, async () => encodeJson({ version, ...census.gauges() })).cancel;
+
+const requestStatus = (bus: AdminDeps["bus"]) =>
+  bus.request(subject, new Uint8Array(), limits.connection.deadlineMs);
+
+/** A server that does not respond counts as running. */
+export async function isServerRunning(bus: AdminDeps["bus"]): Promise<boolean> {
+  const response = await requestStatus(bus);
+  return response.ok || response.refusal !== "nobody";
+}
+
+export const statusCommand: AdminCommand<ProcessDeps> = {
   operands: [],
   help: "show the running servers, and how full each table is",
-  async run(_, { store, print }) {
-    for (const spec of Object.values(tables))
-      print(`${spec.name} ${(await store.table(spec).list("")).length}`);
+  async run(_, { store, bus, options: { dataDir }, print }) {
+    print(`data     ${dataDir === undefined ? "NATS" : resolve(dataDir)}, format ${currentFormat}`);
+    print(`servers  ${await describeServers(bus)}`);
+    const printRow = (name: string, ...cells: string[]): void =>
+      print(name.padEnd(20) + cells.map((cell) => cell.padStart(10)).join(""));
+    print("");
+    printRow("table", "entries", "capacity", "used");
+    for (const spec of Object.values(tables).toSorted((a, b) => a.name.localeCompare(b.name))) {
+      const { length } = await store.table(spec).list("");
+      // A table for a single entry is meant to be full.
+      const used = spec.maxEntries > 1 ? `${Math.floor((100 * length) / spec.maxEntries)}%` : "-";
+      printRow(spec.name, `${length}`, `${spec.maxEntries}`, used);
+    }
     return accept(undefined);
   },
 };
+
+async function describeServers(bus: AdminDeps["bus"]): Promise<string> {
+  const response = await requestStatus(bus);
+  if (!response.ok && response.refusal === "nobody") return "none running";
+  const status = decodeJson(statusSchema, response.ok ? response.value : undefined);
+  if (status === undefined) return "not responding";
+  return `${status.servers} running (version ${status.version}), visitors: ${status.visitors}`;
+}

@@ -1,63 +1,105 @@
-/** A lock between processes. It ends with the process that holds it, even if that one crashes. */
-import { existsSync, lstatSync, mkdirSync, realpathSync, rmSync } from "node:fs";
-import { connect, createServer } from "node:net";
-import { dirname, join, resolve } from "node:path";
+/**
+ * A lock between processes. Its holder listens on a local socket, so the lock ends with the process even after
+ * a crash, and the same user (or root) can talk to the holder.
+ */
+import * as fs from "node:fs";
+import { connect, createServer, type Socket } from "node:net";
+import { tmpdir } from "node:os";
+import { basename, dirname, join, resolve } from "node:path";
 import { errorCode } from "./error-code.ts";
 
 export interface ProcessLock {
-  /** False if the folder allows no socket, for example because it is read-only or its path is too long. */
+  /** False if the folder allows no socket, for example because it is read-only. */
   readonly protects: boolean;
+  /** Also closes all connections. */
   release(): void;
 }
 
 const noLock: ProcessLock = { protects: false, release() {} };
+const isWindows = process.platform === "win32";
 
-/** Systems cut longer paths of sockets. macOS has the lowest limit, 104 bytes. */
+/** Systems truncate longer paths of sockets. macOS has the lowest limit, 104 bytes. */
 const maxSocketPathBytes = 100;
 
 /**
- * The holder of the lock listens on a local socket. A socket on which nobody listens was left by a
- * crashed process, and is replaced.
+ * A socket on which nobody listens was left by a crashed process, and is replaced.
  *
  * @param path the file to protect, or a link to it. The socket is beside the file.
  * @returns undefined if another process holds the lock
  */
-export async function lockFile(path: string): Promise<ProcessLock | undefined> {
-  const file = existsSync(path) && lstatSync(path).isSymbolicLink() ? realpathSync(path) : path;
-  const isWindows = process.platform === "win32";
-  const socket = isWindows ? join("\\\\?\\pipe", resolve(file)) : `${file}.lock`;
-  if (!isWindows && Buffer.byteLength(socket) > maxSocketPathBytes) return noLock;
+export async function lockFile(
+  path: string,
+  onConnection = (connection: Socket): void => void connection.destroy(),
+): Promise<ProcessLock | undefined> {
+  const socket = socketOf(path);
   try {
-    mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-    return await listenAt(socket);
+    if (!isWindows) fs.mkdirSync(dirname(socket), { recursive: true, mode: 0o700 });
+    return await listenAt(socket, onConnection);
   } catch (error) {
     if (errorCode(error) !== "EADDRINUSE") return noLock;
   }
-  if (await isAnswered(socket)) return undefined;
+  if ((await connectToHolder(path))?.destroy()) return undefined;
   try {
-    rmSync(socket, { force: true });
-    return await listenAt(socket);
+    fs.rmSync(socket, { force: true });
+    return await listenAt(socket, onConnection);
   } catch {
     // Another process was faster.
     return undefined;
   }
 }
 
-function listenAt(socket: string): Promise<ProcessLock> {
-  const server = createServer((connection) => connection.destroy());
-  return new Promise((fulfil, reject) => {
-    server.once("error", reject);
-    server.listen(socket, () => fulfil({ protects: true, release: () => void server.close() }));
-    server.unref();
+/** Resolves with undefined if no process holds the lock. */
+export const connectToHolder = (path: string): Promise<Socket | undefined> =>
+  withShortPath(
+    socketOf(path),
+    (socket) =>
+      new Promise<Socket>((fulfil, reject) => {
+        const connection = connect(socket, () => fulfil(connection)).on("error", reject);
+      }),
+  ).catch(() => undefined);
+
+function socketOf(path: string): string {
+  const isLink = fs.existsSync(path) && fs.lstatSync(path).isSymbolicLink();
+  const file = isLink ? fs.realpathSync(path) : path;
+  return isWindows ? join("\\\\?\\pipe", resolve(file)) : `${file}.lock`;
+}
+
+function listenAt(
+  socket: string,
+  onConnection: (connection: Socket) => void,
+): Promise<ProcessLock> {
+  const connections = new Set<Socket>();
+  const server = createServer((connection) => {
+    connections.add(connection);
+    connection.on("error", () => {}).on("close", () => connections.delete(connection));
+    onConnection(connection);
+  }).unref();
+  const release = (): void => {
+    // Node deletes the socket only by the path that it has listened at.
+    if (server.listening && isTooLong(socket)) fs.rmSync(socket, { force: true });
+    server.close();
+    for (const connection of connections) connection.destroy();
+  };
+  return withShortPath(socket, async (path) => {
+    await new Promise<void>((fulfil, reject) => server.on("error", reject).listen(path, fulfil));
+    if (!isWindows) fs.chmodSync(path, 0o600);
+    return { protects: true, release };
   });
 }
 
-function isAnswered(socket: string): Promise<boolean> {
-  return new Promise((fulfil) => {
-    const connection = connect(socket, () => {
-      connection.destroy();
-      fulfil(true);
-    });
-    connection.once("error", () => fulfil(false));
-  });
+const isTooLong = (socket: string): boolean =>
+  !isWindows && Buffer.byteLength(socket) > maxSocketPathBytes;
+
+/** Reaches a socket with a long path through a temporary link to its folder. */
+async function withShortPath<Result>(socket: string, use: (path: string) => Promise<Result>) {
+  if (!isTooLong(socket)) return use(socket);
+  const temporary = fs.mkdtempSync(join(tmpdir(), "nara-"));
+  try {
+    fs.symlinkSync(resolve(dirname(socket)), join(temporary, "d"));
+    const path = join(temporary, "d", basename(socket));
+    if (isTooLong(path)) throw new Error(`the name of ${socket} is too long`);
+    return await use(path);
+  } finally {
+    fs.rmSync(temporary, { recursive: true });
+  }
 }

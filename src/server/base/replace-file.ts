@@ -24,7 +24,7 @@ const charactersPerWrite = 64 * 1024;
  */
 export async function replaceFile(
   file: string,
-  content: string | Uint8Array | Iterable<string>,
+  content: string | Uint8Array | Iterable<string> | AsyncIterable<Uint8Array>,
   mode = 0o666,
 ): Promise<void> {
   const target = await followLinks(file);
@@ -34,7 +34,10 @@ export async function replaceFile(
     if (!old.isFile()) throw Object.assign(new Error(`${file} is no file`), { code: "EINVAL" });
     await fs.access(target, fs.constants.W_OK);
   }
-  const isWhole = typeof content === "string" || content instanceof Uint8Array;
+  const isBinary = (data: object): data is Uint8Array | AsyncIterable<Uint8Array> =>
+    data instanceof Uint8Array || Symbol.asyncIterator in data;
+  const chunks =
+    typeof content === "string" || isBinary(content) ? content : joinShortTexts(content);
   const unfinished = `${target}${unfinishedSuffix}`;
   await fs.rm(unfinished, { force: true });
   try {
@@ -44,7 +47,7 @@ export async function replaceFile(
         // Only root may give a file away, and some file systems have neither owners nor modes.
         await Promise.allSettled([handle.chown(old.uid, old.gid), handle.chmod(old.mode)]);
       }
-      await fs.writeFile(handle, isWhole ? content : joinShortTexts(content));
+      await fs.writeFile(handle, chunks);
       await handle.sync();
     } finally {
       await handle.close();

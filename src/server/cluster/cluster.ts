@@ -6,6 +6,7 @@ import type { ServerContext } from "../base/context.ts";
 import { openStore } from "../store/data-folder.ts";
 import type { Store } from "../store/store.ts";
 import type { Bus } from "./bus.ts";
+import { serveCommand } from "./command-socket.ts";
 import type { Leases } from "./leases.ts";
 import { createLeases, soleLeases } from "./leases.ts";
 import { createMemoryBus } from "./memory-bus.ts";
@@ -35,8 +36,11 @@ export async function openCluster(
   { nats, dataDir, isDataDirNamed, ...credentials }: ClusterSettings,
 ): Promise<Outcome<Cluster>> {
   if (nats.length === 0) {
-    const store = await openStore(context, dataDir, isDataDirNamed);
-    return store.ok ? accept(clusterOf(store.value, createMemoryBus(), soleLeases)) : store;
+    const bus = createMemoryBus();
+    const store = await openStore(context, dataDir, isDataDirNamed, (connection, store) =>
+      serveCommand(connection, { store, bus }),
+    );
+    return store.ok ? accept(clusterOf(store.value, bus, soleLeases)) : store;
   }
   const link = await openNatsLink({ ...context, urls: nats, credentials });
   if (!link.ok) return link;

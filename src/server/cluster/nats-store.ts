@@ -240,6 +240,27 @@ function openTable(
     });
   }
 
+  /** The first entry with at least this sequence number, or null. */
+  const readFrom = (seq: number) =>
+    untilAnswered(async ({ streams }) => {
+      const request = { seq, next_by_subj: `${root}>` };
+      const next = await streams.getMessage(stream, request);
+      if (next !== null) return next;
+      // NATS also reports a message that it fails to read as absent.
+      const last = await streams.getMessage(stream, { last_by_subj: `${root}>` });
+      if (last !== null && last.seq >= seq) throw new Error("an entry cannot be read");
+      return null;
+    });
+
+  async function* scan() {
+    await settled();
+    for (let entry = await readFrom(1); entry !== null; entry = await readFrom(entry.seq + 1)) {
+      if (entry === undefined) throw new Error(`the table ${spec.name} cannot be read`);
+      const key = keyOf(entry.subject.slice(root.length));
+      yield { key, value: new Uint8Array(entry.data), writtenMs: entry.time.getTime() };
+    }
+  }
+
   async function write(
     key: string,
     value: Uint8Array,
@@ -265,6 +286,7 @@ function openTable(
     replace: (key, expected, value) => write(key, value, (copy) => replace(key, expected, copy)),
     delete: async (key) => (await onKey(key, 0, () => remove(key))) ?? false,
     list: async (prefix) => (await admit(0, () => list(prefix))) ?? [],
+    scan,
     size: async () => (await attempt(({ streams }) => streams.info(stream))).state.messages,
     trouble: () => trouble,
     settled,

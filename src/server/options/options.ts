@@ -63,7 +63,7 @@ interface DerivedOptions {
 
 export type ServerCommand =
   | { readonly type: "run"; readonly options: Options; readonly warnings: readonly string[] }
-  | { readonly type: "print"; readonly text: string };
+  | { readonly type: "print"; readonly text: string; readonly isHelp?: true };
 
 /**
  * A refusal names the wrong option.
@@ -82,7 +82,7 @@ export function parseOptions(
   const values = readValues(given.value, isOnPlatform);
   if (!values.ok) return values;
   const { help, lan } = values.value;
-  if (help) return accept({ type: "print", text: helpText() });
+  if (help) return accept({ type: "print", text: helpText(), isHelp: true });
   if (values.value.version) return accept({ type: "print", text: version });
   const conflict = conflictIn(given.value, values.value);
   if (conflict !== undefined) return refuse(conflict);

@@ -107,9 +107,11 @@ test("a link to a file with souls has the same lock", async () => {
   expect((await choose({ souls: link, residents: undefined })).names).not.toEqual(first.names);
 });
 
-test("a file with a path that is too long for a lock is used without one", async () => {
+test("a file in a folder with a long path is locked too", async () => {
   const named = { souls: join(newFolder(), "x".repeat(120), "souls"), residents: undefined };
   const first = await choose(named);
+  expect((await choose(named)).warnings).toEqual([expect.stringContaining("another server")]);
+  first.release();
   expect((await choose(named)).names).toEqual(first.names);
 });
 
@@ -171,7 +173,7 @@ test("the lock of a server that crashed is ignored", async () => {
   expect(second.warnings).toEqual([]);
 });
 
-test("a line says so if the path of the file is too long for a lock", async () => {
+test("a line says so if the name of the file is too long for a lock", async () => {
   const file = join(newFolder(), "s".repeat(100));
   await choose(byDefault, file);
   expect((await choose(byDefault, file)).warnings).toEqual([

@@ -46,7 +46,7 @@ export function createFolderStore({ folder, clock, log }: FolderStoreParts): Sto
     log({ level: "error", service: "store", text: `${text}. This is logged once a minute` });
   }
 
-  return createLocalStore(clock, (name): TableMedium => {
+  const store = createLocalStore(clock, (name): TableMedium => {
     const table = join(folder, name);
     const limit = pLimit(maxOpenFiles);
     const fileOf = (key: string): string => join(table, fileNameOf(key));
@@ -55,8 +55,15 @@ export function createFolderStore({ folder, clock, log }: FolderStoreParts): Sto
         logFailure(`cannot ${verb} in ${table} (${errorReason(error) ?? error})`);
         return fallback;
       });
+    let isIncomplete = true;
     return {
-      load: () => attempt("read", [], () => loadTable(table, log)),
+      load: () =>
+        attempt("read", [], async () => {
+          const { entries, unreadable } = await loadTable(table, log);
+          isIncomplete = unreadable > 0;
+          return entries;
+        }),
+      isIncomplete: () => isIncomplete,
       read: (key) =>
         attempt<Uint8Array | "lost" | undefined>("read", undefined, async () => {
           const content = await readFile(fileOf(key)).catch((error) => {
@@ -83,13 +90,15 @@ export function createFolderStore({ folder, clock, log }: FolderStoreParts): Sto
         attempt("delete", false, () => rm(fileOf(key), { force: true }).then(() => true)),
     };
   });
+  return { ...store, folder };
 }
 
 /** Deletes damaged and unfinished files, because they would never expire. */
-async function loadTable(table: string, log: Log): ReturnType<TableMedium["load"]> {
+async function loadTable(table: string, log: Log) {
   await mkdir(table, { recursive: true, mode: 0o700 });
   const names = (await readdir(table)).filter((name) => ownFileName.test(name));
   const entries: [string, number][] = [];
+  let unreadable = 0;
   for (const [index, name] of names.entries()) {
     if (index % filesPerTurn === 0) await setImmediate();
     try {
@@ -97,13 +106,14 @@ async function loadTable(table: string, log: Log): ReturnType<TableMedium["load"
       if (head && fileNameOf(head.key) === name) entries.push([head.key, head.writtenMs]);
       else await rm(join(table, name));
     } catch {
-      // The file stays, because it may be readable at the next start. It is counted below.
+      // The file stays, because it may be readable at the next start.
+      unreadable += 1;
     }
   }
   const ignored = names.length - entries.length;
   const text = `${table} has damaged or unfinished files, which are ignored (${ignored})`;
   if (ignored > 0) log({ level: "warn", service: "store", text });
-  return entries;
+  return { entries, unreadable };
 }
 
 /** Undefined for a damaged file. Synchronous calls are several times faster for many small files. */

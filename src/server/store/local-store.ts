@@ -12,6 +12,8 @@ import { bookkeepingBytes, maxKeyBytes } from "./store.ts";
 export interface TableMedium {
   /** The keys from earlier runs, each with the Unix time of its last write. */
   load(): Promise<[key: string, writtenMs: number][]>;
+  /** Whether `load` has left out entries that it could not read. */
+  isIncomplete?(): boolean;
   /** `lost`: the value is damaged or missing for good. Undefined: it cannot be read now. */
   read(key: string): Promise<Uint8Array | "lost" | undefined>;
   /** @returns false if it failed. Then the old value stays. */
@@ -44,7 +46,7 @@ export function createLocalStore(clock: Clock, mediumOf: (name: string) => Table
 }
 
 function openTable(
-  { keptMs, maxEntries }: TableSpec,
+  { name, keptMs, maxEntries }: TableSpec,
   medium: TableMedium,
   clock: Clock,
 ): Table & Pick<Store, "close"> & { size(): number } {
@@ -102,11 +104,14 @@ function openTable(
     return times.size < maxEntries;
   }
 
-  async function writeNow(key: string, value: Uint8Array): Promise<WriteResult> {
+  async function writeNow(
+    key: string,
+    value: Uint8Array,
+    writtenMs = nowMs(),
+  ): Promise<WriteResult> {
     const oldMs = times.get(key);
     if (oldMs === undefined && !makeRoom()) return "full";
     // Take the room before the write, because other keys are written at the same time.
-    const writtenMs = nowMs();
     remember(key, writtenMs);
     if (await medium.write(key, value, writtenMs)) return "stored";
     if (oldMs === undefined) forget(key);
@@ -124,13 +129,18 @@ function openTable(
     return value !== undefined && Buffer.compare(value, expected) === 0;
   };
 
-  async function write(key: string, value: Uint8Array, mayWrite: () => Promise<boolean>) {
+  async function write(
+    key: string,
+    value: Uint8Array,
+    mayWrite: () => Promise<boolean>,
+    writtenMs?: number,
+  ) {
     if (isClosed || waitingBytes > limits.server.backlogBytes) return "failed";
     if (Buffer.byteLength(key) > maxKeyBytes) return "failed";
     const copy = new Uint8Array(value);
     waitingBytes += copy.length + bookkeepingBytes;
     const result = await inOrder(key, async () =>
-      (await mayWrite()) ? writeNow(key, copy) : "exists",
+      (await mayWrite()) ? writeNow(key, copy, writtenMs) : "exists",
     );
     waitingBytes -= copy.length + bookkeepingBytes;
     return result;
@@ -139,7 +149,7 @@ function openTable(
   return {
     size: () => times.size,
     get: (key) => inOrder(key, () => read(key)),
-    put: (key, value) => write(key, value, async () => true),
+    put: (key, value, writtenMs) => write(key, value, async () => true, writtenMs),
     create: (key, value) => write(key, value, async () => !has(key)),
     replace: (key, expected, value) => write(key, value, () => hasValue(key, expected)),
     async delete(key) {
@@ -156,6 +166,23 @@ function openTable(
       const group = groupOf(prefix);
       const candidates = group === undefined ? times.keys() : (groups.get(group) ?? []);
       return [...candidates].filter((key) => key.startsWith(prefix) && has(key, atMs));
+    },
+    async *scan() {
+      await settled();
+      if (medium.isIncomplete?.())
+        throw new Error(`some files of the table ${name} cannot be read`);
+      // A write moves its key to the end of the map, where the iterator finds it again.
+      for (const key of times.keys()) {
+        const entry = await inOrder(key, async () => {
+          const writtenMs = times.get(key);
+          return writtenMs !== undefined && has(key)
+            ? { writtenMs, value: await read(key) }
+            : undefined;
+        });
+        if (entry?.value) yield { key, writtenMs: entry.writtenMs, value: entry.value };
+        else if (entry && nowMs() < entry.writtenMs + keptMs)
+          throw new Error(`an entry of the table ${name} is damaged or cannot be read`);
+      }
     },
     async close() {
       isClosed = true;

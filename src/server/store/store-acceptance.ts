@@ -120,6 +120,25 @@ export function storeAcceptance(name: string, start: () => Promise<StoreUnderTes
       expect(await table.create("a", one)).toBe("stored");
     });
 
+    test("a scan follows the writes that happen meanwhile, so data that moves is not missed", async () => {
+      const { table } = await open();
+      expect((await table.scan()[Symbol.asyncIterator]().next()).done).toBe(true);
+      for (const key of ["a", "b/ 🐈", "old"]) await table.put(key, one);
+      const seen: [string, Uint8Array][] = [];
+      for await (const { key, value } of table.scan()) {
+        if (seen.push([key, value]) > 1) continue;
+        await table.put("new", one);
+        await table.delete("old");
+        await table.put("a", two);
+      }
+      expect(seen).toEqual([
+        ["a", one],
+        ["b/ 🐈", one],
+        ["new", one],
+        ["a", two],
+      ]);
+    });
+
     test("closing waits for earlier writes, and later writes fail", async () => {
       const { store, table } = await open();
       const earlier = table.put("alice", one);

@@ -19,15 +19,26 @@ export const bookkeepingBytes = 1024;
 /** After any result but "stored", the table is as it was before. */
 export type WriteResult = "stored" | "exists" | "full" | "failed";
 
+export interface StoredEntry {
+  readonly key: string;
+  readonly value: Uint8Array;
+  /** The Unix time of its last write. */
+  readonly writtenMs: number;
+}
+
 /**
  * A key is any text of up to 400 bytes in UTF-8, and is compared exactly. Operations on one key take
- * effect in the order of their calls, also if nobody awaits them. No promise rejects.
+ * effect in the order of their calls, also if nobody awaits them. Only `scan` can throw.
  */
 export interface Table {
   /** Undefined if the entry is absent, has expired or cannot be read. */
   get(key: string): Promise<Uint8Array | undefined>;
-  /** Adds or replaces an entry. */
-  put(key: string, value: Uint8Array): Promise<WriteResult>;
+  /**
+   * Adds or replaces an entry.
+   *
+   * @param writtenMs backdates an imported entry, so that it expires when it would have. NATS ignores it
+   */
+  put(key: string, value: Uint8Array, writtenMs?: number): Promise<WriteResult>;
   /** Adds an entry only if it is absent. Of several calls at the same time, one succeeds. */
   create(key: string, value: Uint8Array): Promise<WriteResult>;
   /** Replaces an entry only if it has the expected value. Otherwise the result is "exists", also if it is absent. */
@@ -36,9 +47,18 @@ export interface Table {
   delete(key: string): Promise<boolean>;
   /** The keys that begin with `prefix`, in any order. Without a space or a slash in `prefix`, it scans the table. */
   list(prefix: string): Promise<readonly string[]>;
+  /**
+   * Yields the entries in the order of their writes, including writes during the scan, until it has caught up.
+   * So it has seen every entry that exists when it ends, and a key may appear again with a newer value.
+   *
+   * @throws if an entry cannot be read
+   */
+  scan(): AsyncIterable<StoredEntry>;
 }
 
 export interface Store {
+  /** Undefined unless this process has the store in a folder. */
+  readonly folder?: string;
   /** The capacity of each table. Undefined if only the disk limits it. */
   readonly maxTableBytes?: number;
   /** The same name gives the same table, with the first spec. */

@@ -1,0 +1,174 @@
+import * as fs from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { PassThrough } from "node:stream";
+import { gunzipSync, gzipSync } from "node:zlib";
+import { expect, onTestFinished, test } from "vitest";
+import { refuse } from "../../nara/base/outcome.ts";
+import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { dayMs } from "../base/limits.ts";
+import { createMemoryBus } from "../cluster/memory-bus.ts";
+import { parseOptions } from "../options/options.ts";
+import { createFolderStore } from "../store/folder-store.ts";
+import { currentFormat, upgradeFormat, writeFormat } from "../store/format.ts";
+import type { Store } from "../store/store.ts";
+import { bytesOf } from "../store/store-acceptance.ts";
+import { tables } from "../store/tables.ts";
+import { exportCommand, exportedTables } from "./export.ts";
+import { importCommand } from "./import.ts";
+
+const value = bytesOf("value");
+const refusalWith = (text: string) => refuse(expect.stringContaining(text));
+
+/** Two stores in folders, and commands that use one export file. */
+function setUp() {
+  const folder = fs.mkdtempSync(join(tmpdir(), "nara-export-"));
+  onTestFinished(() => fs.rmSync(folder, { recursive: true }));
+  const clock = createVirtualClock();
+  const file = join(folder, "backup.gz");
+  const open = (name: string) =>
+    createFolderStore({ folder: join(folder, name), clock, log: () => {} });
+  const parsed = parseOptions(["--souls", "off"], {});
+  if (!parsed.ok || parsed.value.type !== "run") throw new Error("wrong options");
+  const deps = {
+    clock,
+    bus: createMemoryBus(),
+    options: parsed.value.options,
+    stdin: new PassThrough(),
+    stdout: new PassThrough(),
+    print() {},
+    printError() {},
+    showProgress() {},
+  };
+  const args = (switches: string[] = []) => ({ operands: [file], switches: new Set(switches) });
+  return {
+    folder,
+    file,
+    clock,
+    open,
+    source: open("source"),
+    target: open("target"),
+    exportFrom: (store: Store) => exportCommand.run(args(), { ...deps, store }),
+    importInto: (store: Store, ...switches: string[]) =>
+      importCommand.run(args(switches), { ...deps, store }),
+  };
+}
+
+test("every table but the leases arrives, and only the owner can read the file", async () => {
+  const { source, target, file, exportFrom, importInto } = setUp();
+  const key = "any key/ \ud800\n";
+  for (const spec of [...exportedTables, tables.leases]) await source.table(spec).put(key, value);
+  fs.writeFileSync(file, "an earlier export", { mode: 0o644 });
+  expect((await exportFrom(source)).ok).toBe(true);
+  expect(fs.statSync(file).mode & 0o777).toBe(0o600);
+  expect((await importInto(target)).ok).toBe(true);
+  for (const spec of exportedTables) expect(await target.table(spec).get(key)).toEqual(value);
+  expect(await target.table(tables.leases).list("")).toEqual([]);
+});
+
+test("an imported entry expires when it would have", async () => {
+  const { source, target, clock, exportFrom, importInto } = setUp();
+  const writtenMs = Number(clock.nowNs() / 1_000_000n) - 7 * dayMs + 5000;
+  await source.table(tables.names).put("alice", value, writtenMs);
+  await exportFrom(source);
+  await importInto(target);
+  await clock.advance(4999);
+  expect(await target.table(tables.names).list("")).toEqual(["alice"]);
+  await clock.advance(1);
+  expect(await target.table(tables.names).list("")).toEqual([]);
+});
+
+test.for([
+  ["mail", "segments"],
+  ["mail", "reserveSegments"],
+  ["segments", "segments"],
+  ["segments", "reserveSegments"],
+  ["reserveSegments", "segments"],
+] as const)("data that moves from %s to %s during the export is not lost", async ([from, to]) => {
+  const { source, target, exportFrom, importInto } = setUp();
+  for (const key of ["first", "old"]) await source.table(tables[from]).put(key, value);
+  let hasMoved = false;
+  const table: Store["table"] = (spec) => ({
+    ...source.table(spec),
+    async *scan() {
+      for await (const entry of source.table(spec).scan()) {
+        yield entry;
+        if (hasMoved) continue;
+        hasMoved = true;
+        await source.table(tables[to]).put("new", value);
+        await source.table(tables[from]).delete("old");
+      }
+    },
+  });
+  await exportFrom({ ...source, table });
+  await importInto(target);
+  expect(await target.table(tables[to]).get("new")).toEqual(value);
+});
+
+test("an entry or a table that cannot be read fails the export, and the earlier file stays", async () => {
+  const { source, folder, file, open, exportFrom } = setUp();
+  await source.table(tables.mail).put("letter", value);
+  await exportFrom(source);
+  const earlier = fs.readFileSync(file);
+  const mail = join(folder, "source", "mail");
+  const entry = join(mail, fs.readdirSync(mail)[0] ?? "");
+  fs.rmSync(entry);
+  fs.mkdirSync(entry);
+  expect(await exportFrom(source)).toEqual(refusalWith("table mail is damaged or cannot be read"));
+  expect(await exportFrom(open("source"))).toEqual(refusalWith("table mail cannot be read"));
+  expect(fs.readFileSync(file)).toEqual(earlier);
+  expect(fs.existsSync(`${file}.part`)).toBe(false);
+});
+
+test("a damaged, truncated, foreign or newer file changes nothing, even with --replace", async () => {
+  const { source, target, file, exportFrom, importInto } = setUp();
+  await source.table(tables.mail).put("letter", value);
+  await target.table(tables.mail).put("existing", value);
+  await exportFrom(source);
+  const intact = fs.readFileSync(file);
+  const edited = (from: string | RegExp, to: string) =>
+    gzipSync(String(gunzipSync(intact)).replace(from, to));
+  const flipped = (at: number) => intact.map((byte, index) => (index === at ? byte ^ 16 : byte));
+  const cases: [Uint8Array, string][] = [
+    [new Uint8Array(), "damaged"],
+    [intact.subarray(0, -1), "damaged"],
+    [flipped(intact.length - 20), "damaged"],
+    [flipped(intact.length - 6), "damaged"],
+    [edited(/.*"end".*\n/, ""), "damaged or truncated"],
+    [edited(/.*"letter".*\n/, ""), "damaged or truncated"],
+    [bytesOf("hello\n"), "not an export"],
+    [gzipSync("hello\n"), "not an export"],
+    [edited('"mail"', '"future"'), 'the table "future" is unknown'],
+    [edited(/"format":\d+/, `"format":${currentFormat + 1}`), "newer version"],
+  ];
+  for (const [content, error] of cases) {
+    fs.writeFileSync(file, content);
+    expect(await importInto(target, "replace")).toEqual(refusalWith(error));
+    expect(await target.table(tables.mail).list("")).toEqual(["existing"]);
+    expect(await target.table(tables.meta).list("")).toEqual([]);
+  }
+});
+
+test("no server starts after an import that failed halfway, and the import can be repeated", async () => {
+  const { source, target, exportFrom, importInto } = setUp();
+  for (const spec of [tables.names, tables.mail]) await source.table(spec).put("alice", value);
+  await exportFrom(source);
+  const table: Store["table"] = (spec) =>
+    spec === tables.mail
+      ? { ...target.table(spec), put: async () => "failed" }
+      : target.table(spec);
+  expect(await importInto({ ...target, table })).toEqual(refusalWith("run the import again"));
+  expect(await upgradeFormat(target)).toEqual(refusalWith("was interrupted"));
+  expect((await importInto(target)).ok).toBe(true);
+  expect((await upgradeFormat(target)).ok).toBe(true);
+  expect(await target.table(tables.mail).get("alice")).toEqual(value);
+});
+
+test("--replace rolls back data of a newer version", async () => {
+  const { source, target, exportFrom, importInto } = setUp();
+  await exportFrom(source);
+  await writeFormat(target, currentFormat + 1);
+  expect(await importInto(target)).toEqual(refusalWith("newer version"));
+  expect((await importInto(target, "replace")).ok).toBe(true);
+  expect((await upgradeFormat(target)).ok).toBe(true);
+});

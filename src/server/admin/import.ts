@@ -1,0 +1,205 @@
+/**
+ * `nara-tab import`: fills a data folder or NATS from an export. It reads the file twice, first only to verify it.
+ * While it writes, the stored format is "importing", so no server starts on incomplete data.
+ */
+import { type FileHandle, mkdir, mkdtemp, open, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import pLimit from "p-limit";
+import { errorMessage } from "../../nara/base/error-message.ts";
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { fromUtf8 } from "../../nara/codec/utf8.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
+import { errorReason } from "../base/error-code.ts";
+import { replaceFile } from "../base/replace-file.ts";
+import { lineOfSoul, readSoulsFile } from "../residents/souls-file.ts";
+import * as format from "../store/format.ts";
+import type { Store } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
+import type { AdminCommand, ProcessDeps } from "./command.ts";
+import { exportedTables, soulsFileOf } from "./export.ts";
+import { decodeExport, type ExportedEntry } from "./export-file.ts";
+import { isServerRunning } from "./status.ts";
+
+/** What the first pass has learnt about the file. */
+interface Summary {
+  readonly format: number;
+  readonly entries: number;
+  /** Those of the first village, in the syntax of a souls file. */
+  readonly souls: string;
+}
+
+/** Values have up to 1 MB, so this stays below the backlog that a table accepts. */
+const concurrency = 32;
+
+export const importCommand: AdminCommand<ProcessDeps> = {
+  operands: ["FILE"],
+  switches: ["replace"],
+  replacesData: true,
+  help: "read an export while no server runs; --replace deletes existing data; - is standard input",
+  async run({ operands: [path = ""], switches }, deps) {
+    if (path === "-" && deps.stdin.isTTY) return refuse("redirect an export to standard input");
+    let file: FileHandle | undefined;
+    let consequence = "Nothing was changed";
+    try {
+      file = path === "-" ? await spool(deps.stdin) : await open(path);
+      const summary = await verifyFile(file, deps);
+      await verifyTarget(summary, switches.has("replace"), deps);
+      consequence = "The data is incomplete, so run the import again";
+      return await replaceData(file, summary, deps);
+    } catch (error) {
+      const source = path === "-" ? "standard input" : path;
+      const reason = errorReason(error) ?? errorMessage(error);
+      return refuse(`cannot import ${source}: ${reason}. ${consequence}`);
+    } finally {
+      await file?.close();
+    }
+  },
+};
+
+async function verifyFile(file: FileHandle, { showProgress }: ProcessDeps): Promise<Summary> {
+  let entries = 0;
+  let souls = "";
+  const version = await decodeExport(readFromStart(file), (entry) => {
+    specOf(entry);
+    if (isFirstSouls(entry)) souls = fromUtf8(entry.value);
+    entries += 1;
+    showProgress(`Verifying the file (${entries} entries so far)`);
+  });
+  return { format: version, entries, souls };
+}
+
+async function verifyTarget({ souls }: Summary, mayReplace: boolean, deps: ProcessDeps) {
+  const { store, bus, options } = deps;
+  if (await isServerRunning(bus)) throw new Error("a server is using the data. Stop it first");
+  if (mayReplace) return;
+  const stored = await format.readFormat(store);
+  if (!stored.ok) throw new Error(stored.refusal);
+  // The data is what an interrupted import has left.
+  if (stored.value === "importing") return;
+  const error = format.validateFormat(stored.value, "the target");
+  if (error !== undefined) throw new Error(error);
+
+  const used: string[] = [];
+  for (const spec of exportedTables) {
+    const { length } = await store.table(spec).list("");
+    if (length > 0) used.push(`${spec.name}: ${length}`);
+  }
+  const soulsFile = soulsFileOf(options);
+  if (soulsFile !== undefined && ![souls, ""].includes(readSouls(soulsFile) ?? "unreadable"))
+    used.push(soulsFile);
+  if (used.length > 0) {
+    const shown = [...used.slice(0, 6), ...(used.length > 6 ? ["…"] : [])].join(", ");
+    throw new Error(
+      `the target is not empty (${shown}). A server stores data as soon as it has started once. To delete that data and import, add --replace`,
+    );
+  }
+}
+
+async function replaceData(
+  file: FileHandle,
+  summary: Summary,
+  deps: ProcessDeps,
+): Promise<Outcome<void>> {
+  const { store, clock, options, print, showProgress } = deps;
+  await markFormat(store, "importing");
+  const soulsFile = soulsFileOf(options);
+  if (soulsFile !== undefined) await writeSouls(soulsFile, summary.souls);
+  await deleteAllEntries(deps);
+
+  let [done, expired] = [0, 0];
+  const overflow: string[] = [];
+  const put = async (entry: ExportedEntry): Promise<void> => {
+    const spec = specOf(entry);
+    const nowMs = msOf(clock.nowNs());
+    if (entry.writtenMs + spec.keptMs <= nowMs) expired += 1;
+    else if (soulsFile === undefined || !isFirstSouls(entry)) {
+      const writtenMs = Math.min(entry.writtenMs, nowMs);
+      const result = await store.table(spec).put(entry.key, entry.value, writtenMs);
+      if (result === "full") overflow.push(spec.name);
+      if (result === "failed") throw new Error(`the table ${spec.name} cannot be written`);
+    }
+    done += 1;
+    showProgress(`Importing ${spec.name} (${done} of ${summary.entries} entries)`);
+  };
+  const batch: ExportedEntry[] = [];
+  const flush = async (): Promise<void> => void (await Promise.all(batch.splice(0).map(put)));
+  await decodeExport(readFromStart(file), (entry) =>
+    batch.push(entry) < concurrency ? undefined : flush(),
+  );
+  await flush();
+
+  await markFormat(store, summary.format);
+  const upgraded = await format.upgradeFormat(store);
+  if (!upgraded.ok) return upgraded;
+  const skipped = expired > 0 ? `, and skipped ${expired} that have expired since the export` : "";
+  print(`Imported ${done - expired - overflow.length} entries${skipped}.`);
+  if (overflow.length === 0) return accept(undefined);
+  // The export of a running server also contains entries that were deleted while it ran.
+  return refuse(
+    `${overflow.length} entries did not fit into full tables (${[...new Set(overflow)].join(", ")}). The rest is usable. An export of a stopped server always fits`,
+  );
+}
+
+async function deleteAllEntries({ store, showProgress }: ProcessDeps): Promise<void> {
+  for (const spec of exportedTables) {
+    const table = store.table(spec);
+    const keys = await table.list("");
+    await pLimit(concurrency).map(keys, async (key, index) => {
+      await table.delete(key);
+      showProgress(`Deleting the old ${spec.name} (${index + 1} of ${keys.length} entries)`);
+    });
+    for await (const _ of table.scan()) throw new Error(`the table ${spec.name} cannot be emptied`);
+  }
+}
+
+async function markFormat(store: Store, version: format.StoredFormat): Promise<void> {
+  if ((await format.writeFormat(store, version)) !== "stored")
+    throw new Error("the target cannot be written");
+}
+
+function specOf({ table }: ExportedEntry) {
+  const spec = exportedTables.find(({ name }) => name === table);
+  if (spec !== undefined) return spec;
+  throw new Error(`the file is damaged or from a newer version: the table "${table}" is unknown`);
+}
+
+const isFirstSouls = ({ table, key }: ExportedEntry): boolean =>
+  table === tables.souls.name && key === String(firstVillage);
+
+/** Returns the souls without comments, or undefined if the file is invalid or unreadable. */
+function readSouls(file: string): string | undefined {
+  const souls = readSoulsFile(file);
+  return souls.ok ? souls.value.map(lineOfSoul).join("") : undefined;
+}
+
+async function writeSouls(file: string, souls: string): Promise<void> {
+  // The file of `--souls` may be a read-only secret that is correct already.
+  if (readSouls(file) === souls) return;
+  try {
+    await mkdir(dirname(file), { recursive: true, mode: 0o700 });
+    await replaceFile(file, souls, 0o600);
+  } catch (error) {
+    throw new Error(`${file} cannot be written (${errorReason(error)})`);
+  }
+}
+
+/** Copies a stream into a temporary file without a name, which disappears even if the process is killed. */
+async function spool(input: AsyncIterable<Uint8Array>): Promise<FileHandle> {
+  const folder = await mkdtemp(join(tmpdir(), "nara-"));
+  const file = await open(join(folder, "import"), "w+", 0o600);
+  await rm(folder, { recursive: true });
+  await writeFile(file, input);
+  return file;
+}
+
+/** A read stream would close the file when a pass ends early. */
+async function* readFromStart(file: FileHandle): AsyncIterable<Uint8Array> {
+  for (let position = 0; ; ) {
+    const { buffer, bytesRead } = await file.read({ buffer: Buffer.alloc(65_536), position });
+    if (bytesRead === 0) return;
+    position += bytesRead;
+    yield buffer.subarray(0, bytesRead);
+  }
+}

@@ -1,0 +1,140 @@
+/** An operator moves a server from its data folder to a cluster and back, with `export` and `import`. */
+import { join } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { createNara, type LibraryNara } from "../../src/index.ts";
+import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
+import { openNatsLink } from "../../src/server/cluster/nats-link.ts";
+import { createNatsStore } from "../../src/server/cluster/nats-store.ts";
+import { currentFormat, writeFormat } from "../../src/server/store/format.ts";
+import { admin, adminError } from "../server/support/admin.ts";
+import { unwrap } from "../server/support/api.ts";
+import { filesIn, foldersForFile, refusalOf, residentsOf } from "../server/support/fixtures.ts";
+import { type RunningRelay, startRelay } from "../server/support/relay.ts";
+import { startNatsCluster, startNatsServer } from "./nats-server.ts";
+
+const newFolder = foldersForFile();
+const eventually = <Value>(check: () => Value | Promise<Value>) =>
+  vi.waitFor(check, { timeout: 60_000, interval: 200 });
+
+async function startWith(data: readonly string[]) {
+  const options = [...data, "--residents", "2", "--village-size", "1"];
+  const relay = await startRelay(options, { without: ["--souls", "--plaza-tcp", "--mesh-ports"] });
+  onTestFinished(relay.stop);
+  return relay;
+}
+
+/** Each visit is from a new device that has only the soul, so all its data comes from the server. */
+async function visit({ server }: RunningRelay, user?: LibraryNara): Promise<LibraryNara> {
+  const identity = user && { soul: user.soul, name: user.name };
+  const nara = await createNara({ server: server.url, device: createMemoryDevice(), ...identity });
+  onTestFinished(nara.stop);
+  nara.start();
+  await eventually(() => expect(guidesOf(nara)).toHaveLength(2));
+  return nara;
+}
+
+const keyOf = (nara: LibraryNara): string => nara.view().me.publicKey;
+const guidesOf = (nara: LibraryNara): string[] =>
+  nara
+    .view()
+    .neighbours.flatMap(({ name, isGuide }) => (isGuide ? name : []))
+    .toSorted();
+const lettersOf = async (nara: LibraryNara, friend: LibraryNara) =>
+  (await unwrap(nara.historyWith(keyOf(friend))))
+    .flatMap(({ type, text }) => (type === "letter" ? text : []))
+    .toSorted();
+const vapidKeysIn = (folder: string) => Object.values(filesIn(join(folder, "store", "push-keys")));
+
+test("users in two villages lose nothing on the way to a cluster and back, and no name can be taken", async () => {
+  const [first, last, file] = [newFolder(), newFolder(), join(newFolder(), "export.gz")];
+  const nats = await startNatsCluster();
+  onTestFinished(nats.stop);
+  const [inFirst, inNats, inLast] = [
+    ["--data-dir", first],
+    ["--nats", nats.urls.join()],
+    ["--data-dir", last],
+  ];
+
+  const original = await startWith(inFirst);
+  const alice = await visit(original);
+  const bob = await visit(original);
+  const villages = [guidesOf(alice), guidesOf(bob)];
+  expect(villages[0]).not.toEqual(villages[1]);
+  await unwrap(alice.acceptInvitation((await unwrap(bob.invite())).code));
+  await eventually(() => expect(bob.view().friends.all).toHaveLength(1));
+
+  const letters: string[] = [];
+  /** One letter reaches Bob's synced data. The other one is still waiting for him when both have left. */
+  async function writeAndLeave(writer: LibraryNara, reader: LibraryNara, data: string[]) {
+    const write = async (): Promise<void> => {
+      letters.push(`letter ${letters.length}`);
+      await unwrap(writer.writeLetter(keyOf(reader), letters.at(-1) ?? ""));
+    };
+    const countMail = async () => Number(/^mail +(\d+)/m.exec(await admin("status", ...data))?.[1]);
+    await write();
+    await eventually(async () => expect(await lettersOf(reader, writer)).toEqual(letters));
+    await unwrap(reader.syncNow());
+    await eventually(async () => expect(await countMail()).toBe(0));
+    await reader.stop();
+    await write();
+    await eventually(async () => expect(await countMail()).toBeGreaterThan(0));
+    await unwrap(writer.syncNow());
+    await writer.stop();
+  }
+
+  /** Bob returns first, so he would get Alice's village if his own were forgotten. */
+  async function expectNothingLost(relays: readonly [RunningRelay, RunningRelay]) {
+    for (const relay of relays) {
+      expect(residentsOf(relay.server)).toEqual(residentsOf(original.server));
+      for (const name of [alice.name, bob.name, ...villages.flat()]) {
+        const { outcome } = await relay.shakeHands(name, { keyOwner: "mallory" });
+        expect(outcome).toBe(`1008 the name ${name} belongs to another key here`);
+      }
+    }
+    const reader = await visit(relays[0], bob);
+    await eventually(async () => expect(await lettersOf(reader, alice)).toEqual(letters));
+    const writer = await visit(relays[1], alice);
+    await eventually(async () => expect(await lettersOf(writer, bob)).toEqual(letters));
+    expect([guidesOf(writer), guidesOf(reader)]).toEqual(villages);
+    return { writer, reader };
+  }
+
+  await writeAndLeave(alice, bob, inFirst);
+  await original.stop();
+  await admin("export", file, ...inFirst);
+  await admin("import", file, ...inNats);
+  const cluster = await Promise.all([startWith(inNats), startWith(inNats)]);
+  const { writer, reader } = await expectNothingLost(cluster);
+  expect(await admin("status", ...inNats)).toMatch(/^servers +2 running/m);
+  expect(await adminError("import", file, "--replace", ...inNats)).toContain("Stop it first");
+
+  await writeAndLeave(writer, reader, inNats);
+  // The cluster is still running, as during a backup.
+  await admin("export", file, ...inNats);
+  await Promise.all(cluster.map((relay) => relay.stop()));
+  await admin("import", file, ...inLast);
+  const single = await startWith(inLast);
+  await expectNothingLost([single, single]);
+  const withoutHead = (files: string[]) => files.map((text) => text.split("\n")[1]);
+  expect(withoutHead(vapidKeysIn(last))).toEqual(withoutHead(vapidKeysIn(first)));
+  await single.stop();
+
+  // The same file restores the cluster.
+  expect(await adminError("import", file, ...inNats)).toContain("not empty");
+  await admin("import", file, "--replace", ...inNats);
+  const restored = await startWith(inNats);
+  await expectNothingLost([restored, restored]);
+}, 300_000);
+
+test("the server and the commands refuse newer data in NATS", async () => {
+  const node = await startNatsServer();
+  onTestFinished(node.stop);
+  const link = await unwrap(openNatsLink({ urls: [node.url], log: () => {} }));
+  await writeFormat(
+    createNatsStore(link, () => {}),
+    currentFormat + 1,
+  );
+  await link.close();
+  expect(await refusalOf(`--nats ${node.url}`)).toContain("written by a newer version");
+  expect(await adminError("status", "--nats", node.url)).toContain("written by a newer version");
+});

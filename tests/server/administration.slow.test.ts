@@ -1,0 +1,100 @@
+/** The administration commands of the built server, on a data folder. tests/nats/moving.slow.test.ts has NATS. */
+import { existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { createSystemClock } from "../../src/adapters/clock.ts";
+import { openDataFolder, openStore } from "../../src/server/store/data-folder.ts";
+import { currentFormat, readFormat, writeFormat } from "../../src/server/store/format.ts";
+import { admin, adminError, runAdmin } from "./support/admin.ts";
+import { allowSenders, mailTo, send, takeMail } from "./support/api.ts";
+import { foldersForFile, refusalOf, residentsOf } from "./support/fixtures.ts";
+import { expectLegacyData, writeLegacyData } from "./support/legacy-store.ts";
+import { startRelay } from "./support/relay.ts";
+
+const newFolder = foldersForFile();
+
+async function startIn(folder: string, ...options: string[]) {
+  const relay = await startRelay(["--data-dir", folder, ...options], { without: ["--souls"] });
+  onTestFinished(relay.stop);
+  return relay;
+}
+
+/** Holds the lock as a command does, until the store is closed. */
+async function lockStore(folder: string) {
+  const access = await openDataFolder({ clock: createSystemClock(), log: () => {} }, folder);
+  if (!access.ok || access.value.type !== "direct") throw new Error("the folder is in use");
+  return access.value.store;
+}
+
+test("--help lists the commands, and a mistake gets one clear line", async () => {
+  const missing = join(newFolder(), "missing");
+  expect(await admin("--help")).toMatch(/^ {2}import FILE \[--replace\] +read an export/m);
+  expect(await adminError("stats")).toBe('nara-tab: unknown command "stats" (see --help)\n');
+  expect(await adminError("export")).toBe("nara-tab: usage: nara-tab export FILE [options]\n");
+  expect(await adminError("status", "--replace")).toContain('unknown option "--replace"');
+  expect(await adminError("--data-dir", missing, "status")).toContain(`no data in ${missing}`);
+  expect(existsSync(missing)).toBe(false);
+});
+
+test("a running server is backed up through a pipe and restored, also with a long path", async () => {
+  const [source, target] = [join(newFolder(), "long".repeat(30)), newFolder()];
+  const original = await startIn(source, "--residents", "1");
+  await allowSenders((await original.join("bob")).server, "alice");
+  await send((await original.join("alice")).server, mailTo("bob"));
+  expect(statSync(join(source, "store.lock")).mode & 0o777).toBe(0o600);
+  const status = await admin("status", "--data-dir", source);
+  expect(status).toMatch(/^servers +1 running.*visitors: 2$/m);
+  expect(status).toMatch(/^mail +1 /m);
+  const { bytes } = await runAdmin(["export", "-", "--data-dir", source]);
+  const restore = (...switches: string[]) =>
+    runAdmin(["import", "-", "--data-dir", target, ...switches], bytes);
+
+  const startedTooEarly = await startIn(target, "--residents", "1");
+  expect((await restore("--replace")).stderr).toContain("Stop it first. Nothing was changed");
+  await startedTooEarly.stop();
+  const souls = readFileSync(join(target, "souls"));
+  expect((await restore()).stderr).toMatch(/not empty.*add --replace/);
+  expect(readFileSync(join(target, "souls"))).toEqual(souls);
+  expect((await restore("--replace")).code).toBe(0);
+  expect(await admin("status", "--data-dir", target)).toMatch(/^servers +none running$/m);
+
+  const restored = await startIn(target, "--residents", "1");
+  expect(residentsOf(restored.server)).toEqual(residentsOf(original.server));
+  expect(await takeMail((await restored.join("bob")).server)).toHaveLength(1);
+});
+
+test("a server waits for a command that uses its folder, instead of starting without its data", async () => {
+  const folder = newFolder();
+  const command = await lockStore(folder);
+  const lines: string[] = [];
+  const log = ({ text }: { text: string }): void => {
+    lines.push(text);
+    void command.close();
+  };
+  const opened = await openStore({ clock: createSystemClock(), log }, folder, false, () => {});
+  if (opened.ok) onTestFinished(opened.value.close);
+  expect(lines).toEqual([expect.stringContaining("waiting for an administration command")]);
+  expect(opened.ok && opened.value.folder).toBe(join(folder, "store"));
+});
+
+test("the server and the commands refuse newer data", async () => {
+  const folder = newFolder();
+  const store = await lockStore(folder);
+  await writeFormat(store, currentFormat + 1);
+  await store.close();
+  expect(await refusalOf(`--data-dir ${folder}`)).toContain("written by a newer version");
+  expect(await adminError("status", "--data-dir", folder)).toContain("written by a newer version");
+});
+
+test("data of release 0.2 is migrated, and survives export and import", async () => {
+  const [source, target, file] = [newFolder(), newFolder(), join(newFolder(), "backup.gz")];
+  await writeLegacyData(await lockStore(source));
+  mkdirSync(join(source, "store", "parcels"));
+  await admin("export", file, "--data-dir", source);
+  expect(existsSync(join(source, "store", "parcels"))).toBe(false);
+  const store = await lockStore(source);
+  expect(await readFormat(store)).toEqual({ ok: true, value: currentFormat });
+  await store.close();
+  await admin("import", file, "--data-dir", target);
+  await expectLegacyData(await startIn(target));
+});
