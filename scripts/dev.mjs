@@ -31,6 +31,7 @@ const page = await createServer({
     proxy: {
       "/mqtt": { target, ws: true },
       "/tunnel": { target, ws: true },
+      "/healthz": target,
       "/rendezvous": target,
       "/recovery/": target,
       "/card": target,

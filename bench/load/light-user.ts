@@ -51,6 +51,7 @@ export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<L
   const sync = createSync(createTextCipher(soul.seed, "nara:sync:v1", random));
   const friends = createFriends({
     sync,
+    hidesStrangers: () => false,
     isReadOnly: () => false,
     looks: () => ({ nickname: "", aura: { primary: "#336699", secondary: "#996633" } }),
   });

@@ -79,9 +79,13 @@ export function createServerTime({ device, askServer, after }: ServerTimeParts):
 }
 
 /** Reads the `Date` of any answer, also of an error. It is rounded down, so the middle of its second is the best guess. */
-export async function fetchTime(url: string): Promise<number | undefined> {
+export async function fetchTime(
+  url: string,
+  onHeaders?: (headers: Headers) => void,
+): Promise<number | undefined> {
   const signal = AbortSignal.timeout(requestTimeoutMs);
   const answer = await fetch(url, { method: "HEAD", cache: "no-store", signal }).catch(() => {});
+  if (answer) onHeaders?.(answer.headers);
   const dateMs = Date.parse(answer?.headers.get("date") ?? "");
   return Number.isNaN(dateMs) ? undefined : dateMs + 500;
 }

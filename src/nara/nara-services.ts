@@ -55,6 +55,7 @@ export interface NaraServicesParts {
   readonly mayHaveNote: boolean;
   readonly earlierLife: EarlierLife | undefined;
   readonly onReplaced: (() => void) | undefined;
+  readonly hidesStrangers: () => boolean;
   readonly extraServices: readonly Service[];
   /** Gets notified when a service has changed a part of the view. */
   readonly feed: ViewFeed;
@@ -193,6 +194,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
   const friends = createFriends({
     sync,
     isReadOnly: () => settings.manners.readOnly,
+    hidesStrangers: parts.hidesStrangers,
     looks: () => ({ nickname: settings.manners.nickname, aura: presence.own.aura() }),
   });
   const plazaExchange = createPlazaExchange(identity.name);

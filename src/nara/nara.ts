@@ -70,6 +70,8 @@ export interface NaraParts {
   readonly mayHaveNote?: boolean;
   /** Persists the user data. Without it, the data is only in memory and in the synced copy. */
   readonly device?: DeviceStore | undefined;
+  /** Whether the server hides strangers. The nara then neither sends nor accepts friend requests. */
+  readonly hidesStrangers?: () => boolean;
   /** Turns the web API on from the start. It is off by default. */
   readonly webApi?: WebApiFactory;
   /** From `Nara.life` of the same nara, if it lived elsewhere or was stopped for a while. */
@@ -184,6 +186,7 @@ export function createNara(parts: NaraParts): Nara {
     mayHaveNote: parts.mayHaveNote ?? !identity.isNewborn,
     earlierLife: parts.earlierLife,
     onReplaced: parts.onReplaced,
+    hidesStrangers: parts.hidesStrangers ?? (() => false),
     extraServices: parts.extraServices ?? [],
   });
   const { presence } = services;

@@ -169,6 +169,7 @@ async function startParts(
   const api = createApi({
     ...shared,
     isSyncEnabled: options.sync,
+    refusesFriendRequests: options.strangers === "hidden",
     ownerOf: async (name) => relay?.names.ownerOf(name),
     villageOf: homes.homeOf,
     lookUp: embeddedNaras.lookUp,
@@ -205,6 +206,7 @@ async function startParts(
     ...shared,
     pages,
     pats,
+    strangers: options.strangers,
     tls: certificate?.secureContext,
     admitToPlaza: villages.admit,
     admitTunnel: relay?.admit,

@@ -13,6 +13,7 @@ import { unknownHost } from "../nara/identity/host.ts";
 import { createNara } from "../nara/nara.ts";
 import { createNaraWebApi } from "../nara/nara-web-api.ts";
 import { recoveryCookiePath } from "../shared/addresses.ts";
+import { strangerPolicyHeader } from "../shared/stranger-policy.ts";
 import { createBrowserMachine } from "./browser-machine.ts";
 import { fetchText } from "./devices/fetch-text.ts";
 import { createRecoveryCookie, noRecoveryCookie } from "./devices/recovery-cookie.ts";
@@ -29,6 +30,7 @@ import { createSoulStore } from "./soul-store.ts";
 import { fetchPlazaOfConfig } from "./static-config.ts";
 import { hasServer, plazaOfStaticPage } from "./static-host.ts";
 import { createHostStorage, type HostStorage } from "./storage.ts";
+import { identifyStrangers, type PolicyTracker, trackStrangerPolicy } from "./strangers.ts";
 import { createVisits } from "./visits.ts";
 import { ownWorker } from "./worker-names.ts";
 
@@ -44,10 +46,14 @@ export function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
   const { texts, chooseLanguage } = createHostLanguage((text) =>
     logToConsole({ level: "warn", service: "host", text }),
   );
+  const storage = createHostStorage(createIndexedDbValues(scope.name, () => void storage.check()));
+  const policy = trackStrangerPolicy(storage);
+  const askServer = () =>
+    fetchTime("/healthz", (headers) => policy.update(headers.get(strangerPolicyHeader)));
   const time = createServerTime({
     device: systemTime,
     after,
-    askServer: async () => (hasServer ? fetchTime("/healthz") : Date.now()),
+    askServer: async () => (hasServer ? askServer() : Date.now()),
   });
   const shared = {
     clock: createSystemClock(time),
@@ -55,7 +61,6 @@ export function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
     log: logToConsole,
   };
   logUncaughtErrors(scope, shared.log);
-  const storage = createHostStorage(createIndexedDbValues(scope.name, () => void storage.check()));
   return createHost({
     ...shared,
     texts,
@@ -73,7 +78,11 @@ export function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
           })
         : noRecoveryCookie,
     time,
-    maker: createNaraMaker({ ...shared, values: storage, texts }, scope.crypto.subtle, time),
+    maker: createNaraMaker(
+      { ...shared, values: storage, texts, policy },
+      scope.crypto.subtle,
+      time,
+    ),
     deviceGib: (scope.navigator as { readonly deviceMemory?: number }).deviceMemory,
     close: () => scope.close(),
   });
@@ -84,20 +93,20 @@ const maxWaitForTimeMs = 300;
 /** After this time without the time of the server, the nara speaks with that of the device. */
 const maxSilentForTimeMs = 30_000;
 
-type SharedPorts = Pick<Ports, "clock" | "random" | "log">;
+interface NaraMakerDeps extends Pick<Ports, "clock" | "random" | "log"> {
+  readonly values: HostStorage;
+  readonly texts: CurrentTexts;
+  readonly policy: PolicyTracker;
+}
 
 async function createNaraMaker(
-  {
-    values,
-    texts,
-    ...shared
-  }: SharedPorts & { readonly values: HostStorage; readonly texts: CurrentTexts },
+  { values, texts, policy, ...shared }: NaraMakerDeps,
   subtle: SubtleCrypto | undefined,
   time: ServerTime,
 ): Promise<NaraMaker> {
   const timeIsChecked = waitAtMost(shared.clock, maxWaitForTimeMs, time.check());
   const crypto = await chooseCrypto(subtle, shared.clock);
-  await timeIsChecked;
+  await Promise.all([timeIsChecked, policy.loaded]);
   const machine = createBrowserMachine(globalThis);
   const configuredPlaza = hasServer ? "" : await findPlazaOfStaticHost(shared.log);
   return {
@@ -128,6 +137,7 @@ async function createNaraMaker(
         ...settings,
         ...continuation,
         device: values,
+        hidesStrangers: () => policy.current() === "hidden",
         // The readers of a website learn nothing about the machines of others.
         host: isOnWebsite ? unknownHost : machine,
         // Checkpoints are kept for a long time, and most pages are soon closed.
@@ -162,6 +172,7 @@ async function createNaraMaker(
         ...(isOnWebsite && { memories: () => eventsAboutItself(nara) }),
         commands: nara.runtime.commands,
         userData: nara.runtime.userData,
+        strangers: identifyStrangers(nara, policy),
         setPublicWebApi,
         visits,
         outbox,

@@ -21,6 +21,7 @@ import { isSameIdentity, recentlyReplaced } from "./identities.ts";
 import type { NaraRunner, NaraRunnerParts } from "./nara-runner.ts";
 import { isHostCommand } from "./parse-to-host.ts";
 import { copyForRename } from "./stored-user-data.ts";
+import { filterResult } from "./stranger-filter.ts";
 
 type CommandOutcome<Result> = Outcome<Result> | Promise<Outcome<Result>>;
 
@@ -226,5 +227,10 @@ export function createCommandHandler(
       return command.sends ? whileConnected(nara, () => command.run(args)) : command.run(args);
     });
 
-  return (name, input) => (isHostCommand(name) ? handlers[name] : askService(name))(input as never);
+  return async (name, input) => {
+    const result = await (isHostCommand(name) ? handlers[name] : askService(name))(input as never);
+    const nara = runner.nara();
+    if (!result.ok || !nara.ok) return result;
+    return accept(filterResult(name, result.value, nara.value.strangers));
+  };
 }

@@ -49,8 +49,8 @@ test("after a page in another language has come, the other pages get a new state
 test("a person reads a refusal without its detail, which the log and the library keep", () => {
   const logged: string[] = [];
   const texts = createHostLanguage((text) => logged.push(text)).texts();
-  const sentence = "bob didn't take your postcard. Try again in a minute.";
-  expect(withDetail(texts, texts.refusals.notTaken("bob"), "server returned 400")).toBe(sentence);
+  const sentence = "No one took your postcard. Try again in a minute.";
+  expect(withDetail(texts, texts.refusals.notTaken, "server returned 400")).toBe(sentence);
   expect(logged).toEqual([`${sentence} (server returned 400)`]);
   expect(withDetail(english, sentence, "server returned 400")).toBe(logged[0]);
 });

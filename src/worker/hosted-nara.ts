@@ -7,6 +7,7 @@ import { chosenMemory } from "./memory-choice.ts";
 import type { Outbox } from "./outbox.ts";
 import { type NaraAddresses, plazaAddresses, villageAddresses } from "./plaza-choice.ts";
 import type { SettingName, Settings } from "./settings.ts";
+import type { Strangers } from "./strangers.ts";
 import type { Visits } from "./visits.ts";
 
 type MethodsUsedByHost =
@@ -20,6 +21,7 @@ type MethodsUsedByHost =
 export interface HostedNara extends Pick<Nara, MethodsUsedByHost> {
   readonly commands: Nara["runtime"]["commands"];
   readonly userData: Pick<Nara["runtime"]["userData"], "load">;
+  readonly strangers: Strangers;
   /** Switches the public web API on or off. */
   setPublicWebApi(isPublic: boolean): void;
   readonly visits: Pick<Visits, "last">;

@@ -32,6 +32,7 @@ import type { SettingChange, Settings } from "./settings.ts";
 import type { SoulStore } from "./soul-store.ts";
 import type { HostStorage, StorageState } from "./storage.ts";
 import { migrateDevice } from "./stored-user-data.ts";
+import { filterDelta, filterView } from "./stranger-filter.ts";
 import { createWorkQueue } from "./work-queue.ts";
 import { villageOf } from "./worker-names.ts";
 
@@ -254,7 +255,8 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     // Deletes replaced souls that nobody wanted back.
     void recentlyReplaced(store, msOf(clock.nowNs()));
     const watches = [
-      nara.watch(parts.onDelta),
+      nara.watch((delta) => parts.onDelta(filterDelta(delta, nara.strangers))),
+      nara.strangers.onChange(parts.onState),
       nara.outbox.onChange(parts.onState),
       cookie.follow(nara),
     ];
@@ -512,7 +514,7 @@ function stateOf(phase: Phase, storage: StorageState, restoredId: string | undef
       return {
         status: "running",
         outbox: phase.nara.outbox.postcards(),
-        view: phase.nara.view(),
+        view: filterView(phase.nara.view(), phase.nara.strangers),
         settings: phase.settings,
         storage,
         isRestored: phase.identity.id === restoredId,

@@ -157,12 +157,14 @@ test("the postcard of a blocked nara is hidden in Post and in the diary", async 
   const { from } = await ask(ben, "invite", []);
   await ask(ben, "send-postcard", { message: "buy my pebbles" });
   const diary = ana.getByRole("region", { name: "Diary" });
-  await expect(diary).toContainText("buy my pebbles");
+  await expect(diary).toContainText(`postcard from ${shortName(benName)}`, { ignoreCase: true });
+  await expect(diary).not.toContainText("buy my pebbles");
   await ask(ana, "block", [from.key, benName, true]);
   await expect(diary).not.toContainText(shortName(benName));
   await expect(ana.getByRole("link", { name: `${shortName(benName)}, on the hill` })).toBeHidden();
   await navigateTo(ana, "Post");
-  await expect(ana.getByRole("main")).not.toContainText("buy my pebbles");
+  await expect(ana.getByRole("main")).not.toContainText(`From ${shortName(benName)}`);
   await ask(ana, "block", [from.key, benName, false]);
+  await ana.getByRole("button", { name: "Show message" }).click();
   await expect(ana.getByRole("main")).toContainText("buy my pebbles");
 });

@@ -72,12 +72,15 @@ test("a postcard travels through residents and another page, and returns with al
   expect(hops).toContain(shortName(bob.name));
   expect(new Set(hops).size).toBe(5);
   expect(hops.at(-1)).toBe(shortName(alice.name));
-  await expect((await openPostcards(bob.page)).getByText("greetings from the hill")).toBeVisible();
+  await expect(bob.page.locator("body")).not.toContainText("greetings from the hill");
+  await expect(await openPostcards(bob.page)).toContainText(`From ${shortName(alice.name)}`);
   expect(await complaintsOf(alice.page)).toEqual([]);
 
   // The address of "Send a stamp" on the first screen.
   await openView(bob.page, `/post?answer=${alice.name}`);
   const toAnswer = postcards(bob.page).getByRole("listitem").first();
+  await expect(postcards(bob.page)).not.toContainText("greetings from the hill");
+  await toAnswer.getByRole("button", { name: "Show message" }).click();
   await expect(toAnswer).toContainText("greetings from the hill");
   await toAnswer.getByRole("button", { name: "🌸" }).click();
   await expect(wall.getByText("Replies:")).toContainText(`${shortName(bob.name)} 🌸`);

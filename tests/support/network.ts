@@ -68,6 +68,7 @@ export interface Network {
       readonly device?: string;
       readonly earlierLife?: NaraParts["earlierLife"];
       readonly onReplaced?: () => void;
+      readonly hidesStrangers?: () => boolean;
       readonly texts?: CurrentTexts;
       /** Gets the chaus that the nara leaves with its relay. Without it, there is no relay. */
       readonly leaveChau?: (event: string) => void;

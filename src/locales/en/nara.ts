@@ -56,9 +56,11 @@ export const events = {
     stamp: (actor: string, target: string) => `${actor} answers ${target}'s postcard`,
     online: (_: string, target: string) => `${target} is here`,
     offline: (_: string, target: string) => `${target} has left`,
-    "journey-pass": (actor: string, target: string) => `${actor} passed on ${target}'s postcard`,
-    "journey-complete": (_: string, target: string) => `${target}'s postcard came home`,
-    "journey-timeout": (_: string, target: string) => `${target}'s postcard got lost`,
+    // The reporter may not have verified the author, so these name the target only as the destination.
+    "journey-pass": (actor: string, target: string) =>
+      `${actor} passed on a postcard for ${target}`,
+    "journey-complete": (_: string, target: string) => `a postcard came home to ${target}`,
+    "journey-timeout": (_: string, target: string) => `a postcard for ${target} got lost`,
     "stash-stored": (actor: string, target: string) => `${actor} is looking after ${target}'s note`,
     other: (actor: string, target: string) => `${actor} talks about ${target}`,
   },
@@ -180,7 +182,7 @@ export const refusals = {
     `A postcard fits ${most} characters. Shorten yours by ${over}.`,
   noWayHome: "Postcards can't get back to you right now. Try again in a minute.",
   noCarrier: "No one can carry a postcard right now. Try again in a minute.",
-  notTaken: (name: string) => `${name} didn't take your postcard. Try again in a minute.`,
+  notTaken: "No one took your postcard. Try again in a minute.",
   forgottenPostcard: "That postcard is no longer available. Pick another one.",
 
   unknownPlayer: (name: string) => `You can play once you've met ${name}.`,
@@ -221,6 +223,8 @@ export const friends = {
     `${name} has too many friend requests waiting. Try again later, or send an invitation link.`,
   unknownInvitation:
     "This invitation has expired or was withdrawn, or the link is incomplete. Ask your friend for a new one.",
+  requestsAreOff:
+    "Friend requests are turned off on this server. Share an invitation link instead.",
   noPerson: (name: string) =>
     `${name} lives on a server and can't take friend requests. If you know its owner, send them an invitation.`,
   damagedInvitation: "This invitation is incomplete. Ask your friend to send the whole link again.",

@@ -49,6 +49,8 @@ export const postcards = {
     carrier,
     `, ${ago}`,
   ],
+  folded: "A postcard from a stranger",
+  unfold: "Show message",
   answeredWith: <Part>(stamp: Part) => ["You replied with ", stamp],
   answerWithStamp: "Reply with a stamp",
   sheetTitle: "Postcard",
@@ -76,8 +78,9 @@ export const album = {
   postcardTitle: (journey: string) => `Postcard, ${journey}`,
   stampFor: (name: string) => `Stamp for ${name}`,
   stampFrom: (name: string) => `Stamp from ${name}`,
-  stampGiven: (writer: string, message: string, stamp: string) =>
-    `${writer} wrote: “${message}”\nYou replied with ${stamp}`,
+  quoteOf: (writer: string, message: string) => `${writer} wrote: “${message}”`,
+  anonymousQuote: (message: string) => `The postcard said: “${message}”`,
+  stampGiven: (stamp: string) => `You replied with ${stamp}`,
   stampReceived: (name: string, stamp: string) => `${name} replied to your postcard with ${stamp}`,
   gameTitle: (name: string) => `Game with ${name}`,
   /** For people who cannot see the picture. */

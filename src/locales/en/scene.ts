@@ -54,8 +54,9 @@ export const scene = {
     wave: (actor: Who, target: Who) => `${says(actor, "wave")} at ${named(target)}`,
     stamp: (actor: Who, target: Who) => `${says(actor, "answer")} ${owned(target)} postcard`,
     "postcard-hop": (actor: Who, target: Who) =>
-      `${says(actor, "stamp")} ${owned(target)} postcard`,
-    "postcard-end": (_carrier: Who, target: Who) => `${owned(target)} postcard flies home`,
+      `${says(actor, "stamp")} ${target === null ? "your postcard" : `a postcard for ${target}`}`,
+    "postcard-end": (_carrier: Who, target: Who) =>
+      target === null ? "your postcard flies home" : `a postcard flies to ${target}`,
     postcardTravels: "your postcard is doing the rounds…",
     postcardHome: (stamps: number) =>
       `your postcard is back, with ${countInWords(stamps)} ${stamps === 1 ? "stamp" : "stamps"}`,
@@ -215,6 +216,7 @@ export const scene = {
     /** Below the message of a postcard that my nara passes on. */
     writtenBy: (writer: string) => `from ${writer}`,
     passedOnBy: (carrier: string) => `passed on by ${carrier}`,
+    foldedPostcard: "A postcard from a stranger",
     gotLetter: ["a letter! for me!", "ooh, a letter", "a letter! a real one!"],
     waking: ["…what day is it?", "i was resting my eyes", "five more minutes"],
     habits: {

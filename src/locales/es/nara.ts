@@ -50,9 +50,9 @@ export const events: typeof english.events = {
     stamp: (actor, target) => `${actor} responde a la postal de ${target}`,
     online: (_, target) => `${target} está aquí`,
     offline: (_, target) => `${target} se fue`,
-    "journey-pass": (actor, target) => `${actor} llevó la postal de ${target}`,
-    "journey-complete": (_, target) => `la postal de ${target} volvió a casa`,
-    "journey-timeout": (_, target) => `la postal de ${target} se perdió`,
+    "journey-pass": (actor, target) => `${actor} llevó una postal para ${target}`,
+    "journey-complete": (_, target) => `una postal llegó a casa de ${target}`,
+    "journey-timeout": (_, target) => `se perdió una postal para ${target}`,
     "stash-stored": (actor, target) => `${actor} le guarda una nota a ${target}`,
     other: (actor, target) => `${actor} habla de ${target}`,
   },
@@ -163,7 +163,7 @@ export const refusals: typeof english.refusals = {
   longPostcard: (most, over) => `En una postal caben ${most} caracteres. Quita ${over}.`,
   noWayHome: "Ahora mismo la postal no podría volver. Inténtalo en un minuto.",
   noCarrier: "Ahora mismo nadie puede llevar tu postal. Inténtalo en un minuto.",
-  notTaken: (name) => `${name} no ha recogido tu postal. Inténtalo en un minuto.`,
+  notTaken: "Nadie ha recogido tu postal. Inténtalo en un minuto.",
   forgottenPostcard: "Esa postal ya no está disponible. Elige otra.",
 
   unknownPlayer: (name) => `Podrás jugar cuando conozcas a ${name}.`,
@@ -200,6 +200,8 @@ export const friends: typeof english.friends = {
     `${name} tiene demasiadas solicitudes pendientes. Inténtalo más tarde o envíale una invitación.`,
   unknownInvitation:
     "Esta invitación ha caducado o se ha retirado, o el enlace está incompleto. Pide una nueva.",
+  requestsAreOff:
+    "Las solicitudes de amistad están desactivadas en este servidor. Comparte un enlace de invitación.",
   noPerson: (name) =>
     `${name} vive en un servidor y no recibe solicitudes de amistad. Si sabes de quién es, envíale una invitación.`,
   damagedInvitation:

@@ -47,8 +47,10 @@ export const scene: typeof english.scene = {
     wave: (actor, target) =>
       target === null ? says(actor, "te saluda") : `${says(actor, "saluda")} a ${target}`,
     stamp: (actor, target) => `${says(actor, "responde")} a ${postcardOf(target)}`,
-    "postcard-hop": (actor, target) => `${says(actor, "sella")} ${postcardOf(target)}`,
-    "postcard-end": (_carrier, target) => `${postcardOf(target)} vuela a casa`,
+    "postcard-hop": (actor, target) =>
+      `${says(actor, "sella")} ${target === null ? "tu postal" : `una postal para ${target}`}`,
+    "postcard-end": (_carrier, target) =>
+      target === null ? "tu postal vuela a casa" : `una postal vuela hacia ${target}`,
     postcardTravels: "tu postal va de mano en mano…",
     postcardHome: (stamps) =>
       `tu postal ha vuelto, con ${stamps === 1 ? "un sello" : `${countInWords(stamps)} sellos`}`,
@@ -206,6 +208,7 @@ export const scene: typeof english.scene = {
     },
     writtenBy: (writer) => `de ${writer}`,
     passedOnBy: (carrier) => `reenviada por ${carrier}`,
+    foldedPostcard: "Una postal de alguien que no conoces",
     gotLetter: ["¡una carta! ¡para mí!", "uy, una carta", "¡una carta de verdad!"],
     waking: ["…¿qué día es hoy?", "solo descansaba la vista", "cinco minutitos más"],
     habits: {

@@ -30,7 +30,7 @@ test("a report says what happened, and then who noticed it", () => {
   });
   const ownReport = { ...report, target: "alice", reason: "journey-complete" };
   expect(describeNew("social", ownReport)).toMatchObject({
-    ...{ text: "alice's postcard came home", detail: "" },
+    ...{ text: "a postcard came home to alice", detail: "" },
   });
 });
 

@@ -73,7 +73,7 @@ test("the ladder contains my nara, and says what changed the clout of each", () 
   expect(steps.map(({ name }) => name)).toEqual(["bob", "ann", "dave", "carol"]);
   const [bob, ann] = steps;
   expect(ann).toMatchObject({ points: 0, changes: [] });
-  expect(bob?.changes).toMatchObject([{ text: "bob's postcard came home" }]);
+  expect(bob?.changes).toMatchObject([{ text: "a postcard came home to bob" }]);
   expect(bob?.changes[0]?.points).toBeCloseTo(bob?.points ?? 0, 9);
   expect(steps.map(({ place }) => place)).toEqual([1, 0, 0, 4]);
 });

@@ -15,7 +15,7 @@ import { createSyncHandlers, renewSegments, segmentTables } from "./sync.ts";
 
 export interface ApiDeps
   extends DirectoryDeps,
-    Pick<MailDeps, "notify">,
+    Pick<MailDeps, "notify" | "refusesFriendRequests">,
     Pick<RegistrarDeps, "villageOf"> {
   readonly store: Store;
   readonly bus: Bus;

@@ -47,6 +47,7 @@ export interface MailDeps extends Pick<DirectoryDeps, "ownerOf"> {
   readonly clock: Pick<Clock, "nowNs">;
   readonly notifications: Pick<MailNotifications, "send">;
   readonly register: Register;
+  readonly refusesFriendRequests?: boolean | undefined;
   /** Called for new mail while its recipient is away. It must not reject. */
   readonly notify?: ((mail: UnseenMail) => Promise<unknown>) | undefined;
 }
@@ -184,6 +185,7 @@ export function createMailHandlers(
     },
 
     async "mail.sendFriendRequest"(request, caller) {
+      if (deps.refusesFriendRequests) return refuse("unsupported");
       if (!caller.mayRequest(limits.cost.lookUp)) return refuse("unavailable");
       const result = await inOrder(request.to, () => storeFriendRequest(caller, request));
       if (result === "failed") return refuse("unavailable");

@@ -10,6 +10,7 @@ import { maxMemoryEvents, minMemoryEvents } from "../../nara/identity/memory-bou
 import { type MemoryProfile, memoryProfile } from "../../nara/identity/memory-mode.ts";
 import { transportChoices } from "../../nara/mesh/transport-mode.ts";
 import { meshPort } from "../../nara/mesh/wire/address.ts";
+import { defaultStrangerPolicy, strangerPolicies } from "../../shared/stranger-policy.ts";
 import { ipRangesOf, loopbackRanges, privateRanges } from "../base/ip-ranges.ts";
 import { limits } from "../base/limits.ts";
 import { logFormats } from "../base/log.ts";
@@ -333,6 +334,12 @@ export const optionTable = {
     preset: "on",
     help: "keep what the residents know in the data folder; off: they forget it when the server stops",
     schema: explicitOnOrOff,
+  },
+  strangers: {
+    value: strangerPolicies.join("|"),
+    preset: defaultStrangerPolicy,
+    help: "postcards of naras that are neither friends nor residents; folded: one tap shows the text; hidden: also hides their nicknames and refuses friend requests",
+    schema: v.picklist(strangerPolicies, "must be shown, folded or hidden"),
   },
   sync: {
     value: "on|off",

@@ -9,6 +9,7 @@ import { messageBounds } from "../../adapters/plaza/message-bounds.ts";
 import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
 import { copyText } from "../../nara/codec/json-reader.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
+import { type StrangerPolicy, strangerPolicyHeader } from "../../shared/stranger-policy.ts";
 import { maxFrameBytes } from "../../tunnel/frames.ts";
 import { firstVillage, noMeshReason, tunnelProtocol } from "../../tunnel/handshake.ts";
 import type { ServerContext } from "../base/context.ts";
@@ -39,6 +40,7 @@ export interface WebServerParts extends ServerContext {
   readonly store: Store;
   readonly pages: Hono;
   readonly pats: PatCounter;
+  readonly strangers: StrangerPolicy;
   /** With it, the server uses HTTPS. */
   readonly tls: SecureContextOptions | undefined;
   admitToPlaza(village: VillageId, connection: Connection): void;
@@ -99,10 +101,12 @@ function refusalOf(rules: RequestRules, request: IncomingMessage): RequestRefusa
 
 function createRoutes(parts: WebServerParts): WebRoutes {
   const { metricsText, troubles, log } = parts;
-  // Pages take the time from `/healthz`, so no cache may keep these answers.
+  // Pages take the time and the policy for strangers from `/healthz`, so no cache may keep these answers.
   const fresh = { "cache-control": "no-store" };
   const routes: WebRoutes = new Hono();
-  routes.all("/healthz", ({ text }) => text("ok\n", 200, fresh));
+  routes.all("/healthz", ({ text }) =>
+    text("ok\n", 200, { ...fresh, [strangerPolicyHeader]: parts.strangers }),
+  );
   routes.all("/readyz", ({ text }) => {
     const lines = troubles();
     return lines.length === 0

@@ -80,7 +80,7 @@ export const createNames = (
   const naras = createMemo<readonly Named[]>(
     (before) => {
       if (client.host().status !== "running") return before;
-      const { me, neighbours } = client.view;
+      const { me, neighbours, friends } = client.view;
       return [
         { name: me.name, nickname: client.view.preferences.nickname, kind: "me" },
         ...neighbours.map((one) => ({
@@ -95,7 +95,7 @@ export const createNames = (
           .map(
             ({ name, nickname, character }): Named => ({
               name,
-              nickname,
+              nickname: friends.hidesStrangers && !character ? "" : nickname,
               character,
               kind: character ? "resident" : "person",
             }),

@@ -26,7 +26,7 @@ import {
 } from "../../worker/protocol.ts";
 import { applyMessage, emptyCopy, type HostCopy } from "./host-copy.ts";
 import type { WithKnownLooks } from "./known-looks.ts";
-import { withFriends, withoutBlockedNicknames } from "./with-friends.ts";
+import { withFriends, withoutHiddenNicknames } from "./with-friends.ts";
 
 /** The connection to the host (src/worker/connect.ts). */
 export interface NaraConnection {
@@ -111,7 +111,7 @@ export const createNaraClient = (
   };
 
   const neighboursIn = ({ neighbours, friends }: NaraView) =>
-    withoutBlockedNicknames(withKnownLooks(withFriends(neighbours, friends)), friends);
+    withoutHiddenNicknames(withKnownLooks(withFriends(neighbours, friends)), friends);
 
   const showView = (next: NaraView, before: NaraView | undefined): void => {
     for (const name of Object.keys(next) as ViewPartName[]) {

@@ -1,6 +1,6 @@
 /**
  * Friends are always among the neighbours, also if my nara has forgotten them or they live in another village.
- * Blocked naras have no nickname, except the name of a character.
+ * Blocked naras and hidden strangers have no nickname, except the name of a character.
  */
 import type { FriendsView, FriendView, NeighbourView } from "../../nara/view/view.ts";
 import { isCharacterKnown } from "./known-looks.ts";
@@ -54,12 +54,13 @@ export function withFriends(
   );
 }
 
-export const withoutBlockedNicknames = (
+/** The host sends no nicknames of hidden strangers, but this browser may remember them (known-looks.ts). */
+export const withoutHiddenNicknames = (
   neighbours: readonly NeighbourView[],
-  { blocked }: Pick<FriendsView, "blocked">,
+  { all, blocked, hidesStrangers }: Pick<FriendsView, "all" | "blocked" | "hidesStrangers">,
 ): readonly NeighbourView[] =>
-  neighbours.map((one) =>
-    one.character === undefined && blocked.some(({ key }) => key === one.publicKey)
-      ? { ...one, nickname: "" }
-      : one,
-  );
+  neighbours.map((nara) => {
+    const hasKey = ({ key }: { readonly key: string }): boolean => key === nara.publicKey;
+    const isHidden = blocked.some(hasKey) || (hidesStrangers && !all.some(hasKey));
+    return isHidden && nara.character === undefined ? { ...nara, nickname: "" } : nara;
+  });

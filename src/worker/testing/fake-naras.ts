@@ -127,6 +127,12 @@ function createFakeNara(
       },
       memory: () => view.memory,
     },
+    strangers: {
+      policy: () => "shown",
+      hasKey: () => true,
+      hasName: () => true,
+      onChange: () => () => {},
+    },
     visits: {
       last: () => Promise.resolve(null),
     },

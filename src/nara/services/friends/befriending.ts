@@ -36,6 +36,7 @@ export interface BefriendingDeps {
   readonly mailbox: Mailbox;
   readonly outbox: MailOutbox;
   myCard(): NaraCard;
+  hidesStrangers(): boolean;
 }
 
 /** How long a command waits for the server. The work continues in the background. */
@@ -91,6 +92,7 @@ export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps)
   };
 
   const askToBeFriends = async (name: string): Promise<Outcome<void>> => {
+    if (deps.hidesStrangers()) return refuse(texts().requestsAreOff);
     const { refusals } = nara.texts();
     const flair = nara.neighbours().find((other) => other.name === name)?.status.flair;
     if (flair && !flair.includes(browserBadge)) return refuse(texts().noPerson(name));

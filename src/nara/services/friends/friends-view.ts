@@ -104,6 +104,8 @@ export interface FriendsView extends Pats {
   })[];
   /** Of naras that have asked this one. */
   readonly requests: readonly InvitationView[];
+  /** The server hides strangers, so there are no friend requests. */
+  readonly hidesStrangers: boolean;
   readonly blocked: readonly { readonly key: string; readonly name: string }[];
   /** What friends who are not blocked have done lately, the oldest first. Letters have no text here. */
   readonly news: readonly MomentView[];
@@ -118,6 +120,7 @@ interface ViewSources {
   readonly farFriends: FarFriends;
   readonly mailbox: Mailbox;
   readonly nowMs: number;
+  readonly hidesStrangers: boolean;
   myCard(): NaraCard;
 }
 
@@ -224,7 +227,7 @@ const newsOf = (conversations: Conversations, key: string): readonly MomentView[
     );
 
 export function friendsView(sources: ViewSources): FriendsView {
-  const { userData, conversations, mailbox, myCard, nowMs } = sources;
+  const { userData, conversations, mailbox, myCard, nowMs, hidesStrangers } = sources;
   const all = listFriends(userData).map((friend) => friendView(friend, sources));
   const unblocked = all.filter((friend) => !friend.isBlocked);
   return {
@@ -234,8 +237,9 @@ export function friendsView(sources: ViewSources): FriendsView {
       askedKey: invitation.askedKey,
       acceptedCount: invitation.redeemedBy.length,
     })),
+    hidesStrangers,
     requests: listRequests(userData)
-      .filter(({ expiresAtMs }) => expiresAtMs > nowMs)
+      .filter(({ expiresAtMs }) => expiresAtMs > nowMs && !hidesStrangers)
       .map(invitationView),
     blocked: userData.entries(blockedNaras).map(([key, name]) => ({ key, name })),
     news: unblocked

@@ -48,13 +48,15 @@ export interface FriendsDeps {
   /** How this nara looks now. */
   looks(): Pick<NaraCard, "nickname" | "aura">;
   isReadOnly(): boolean;
+  /** If so, friend requests are neither sent nor accepted. Invitation links still work. */
+  hidesStrangers(): boolean;
 }
 
 /** The server reports new mail, so polling only covers lost notifications and a lost store. */
 const pollIntervalMs = 300_000;
 const maxRecentPats = 10;
 
-export const createFriends = ({ sync, looks, isReadOnly }: FriendsDeps) =>
+export const createFriends = ({ sync, looks, isReadOnly, hidesStrangers }: FriendsDeps) =>
   service("friends", [directMail], (nara) => {
     const { me, personality, userData, server } = nara;
     const nowMs = (): number => msOf(nara.clock.nowNs());
@@ -73,6 +75,7 @@ export const createFriends = ({ sync, looks, isReadOnly }: FriendsDeps) =>
       sync,
       mailbox,
       conversations,
+      hidesStrangers,
       sendReceipt: outbox.sendReceipt,
       onMailFrom(key) {
         outbox.heardFrom(key);
@@ -134,10 +137,18 @@ export const createFriends = ({ sync, looks, isReadOnly }: FriendsDeps) =>
       },
       views: {
         friends: () =>
-          friendsView({ userData, conversations, farFriends, mailbox, myCard, nowMs: nowMs() }),
+          friendsView({
+            userData,
+            conversations,
+            farFriends,
+            mailbox,
+            myCard,
+            nowMs: nowMs(),
+            hidesStrangers: hidesStrangers(),
+          }),
       },
       commands: {
-        ...befriendingCommands(nara, { conversations, mailbox, outbox, myCard }),
+        ...befriendingCommands(nara, { conversations, mailbox, outbox, myCard, hidesStrangers }),
         ...conversationCommands(nara, conversations),
       },
     };

@@ -28,6 +28,7 @@ export interface InboxDeps {
   readonly sync: SyncService;
   readonly mailbox: Mailbox;
   readonly conversations: Conversations;
+  hidesStrangers(): boolean;
   onMailFrom(friendKey: string): void;
   sendReceipt(friendKey: string, messageId: string): void;
 }
@@ -59,6 +60,7 @@ export function createInbox(nara: ServiceContext, deps: InboxDeps): MailInbox {
       nara.countDrop("malformed");
       return discard();
     }
+    if (mail.content.type === "ask" && deps.hidesStrangers()) return discard();
     const { key: friendKey, name } = mail.from;
     // A friend is known by key, even if another nara has taken the name since.
     const isKnown = findFriend(userData, friendKey)?.card.name === name;

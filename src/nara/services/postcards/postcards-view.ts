@@ -25,7 +25,10 @@ export interface Accountable {
 export interface CarriedPostcard {
   readonly id: string;
   readonly from: Accountable;
+  /** "" while the card is folded. */
   readonly message: string;
+  /** The text of a stranger's card, which is shown only after the user has unfolded it. */
+  readonly foldedMessage?: string;
   /** The card's JSON with its first hop, for a report. `isSignedBy` verifies it. */
   readonly signedCard: string;
   readonly atMs: number;

@@ -249,8 +249,8 @@ export function createPostcards(parts: PostcardsParts) {
       else if (!mayTravel) journeys.forget(card.id);
       nara.viewChanged();
       if (result.ok || mayTravel || history.isHome(card.id)) return accept(card);
-      const { name, why: detail } = result.refusal;
-      return refuse(withDetail(texts, texts.refusals.notTaken(name), detail));
+      const detail = `${result.refusal.name}: ${result.refusal.why}`;
+      return refuse(withDetail(texts, texts.refusals.notTaken, detail));
     };
 
     const sendForOwner = async (text: string): Promise<Outcome<string>> => {

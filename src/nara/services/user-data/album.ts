@@ -33,6 +33,11 @@ export const souvenirSchema = v.object({
    * Earlier versions stored an English text for games and checkpoints.
    */
   text: v.string(),
+  /**
+   * The proven author of the postcard that the user has answered. Earlier versions stored the name
+   * on the card without proof, so a quote without this key is attributed to nobody.
+   */
+  authorKey: v.optional(v.string()),
   /** Only checkpoints have them, except those that earlier versions stored. */
   figures: v.optional(
     v.object({ restarts: v.number(), uptimeS: v.number(), firstSeenAtMs: v.number() }),

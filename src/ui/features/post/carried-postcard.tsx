@@ -1,6 +1,6 @@
 /** A postcard of another nara that my nara has passed on. The user can answer its proven author with a stamp. */
 
-import { createMemo, For, Show } from "solid-js";
+import { createMemo, createSignal, For, Show } from "solid-js";
 import type { CarriedPostcard as Card } from "../../../nara/view/view.ts";
 import { stamps } from "../../../worker/protocol.ts";
 import { Link } from "../../base/navigation.tsx";
@@ -27,6 +27,13 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
     </Link>
   );
   const hasAuthor = (): boolean => props.card.from.role === "author";
+  const [isUnfolded, setUnfolded] = createSignal(false);
+  const isFolded = (): boolean => props.card.foldedMessage !== undefined && !isUnfolded();
+  let message!: HTMLParagraphElement;
+  const unfold = (): void => {
+    setUnfolded(true);
+    message.focus();
+  };
   const ago = createMemo(() => timeAgo(now(), props.card.atMs));
   return (
     <li class="traveller">
@@ -41,16 +48,27 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
         <Face name={props.card.from.name} size={56} />
       </Show>
       <div>
-        <p class="traveller-message" dir="auto">
-          <PlainNamesIn text={props.card.message} />
+        <p class="traveller-message" dir="auto" tabindex="-1" ref={message}>
+          {isFolded() ? (
+            <span class="folded">{texts.folded}</span>
+          ) : (
+            <PlainNamesIn text={props.card.foldedMessage ?? props.card.message} />
+          )}
         </p>
         <p class="help">{(hasAuthor() ? texts.from : texts.passedOnBy)(sender, ago())}</p>
+        <Show when={isFolded()}>
+          <p class="buttons">
+            <button type="button" onClick={unfold}>
+              {texts.unfold}
+            </button>
+          </p>
+        </Show>
         <Show when={props.card.answer !== ""}>
           <p role="status">
             {texts.answeredWith(<span class="given-stamp">{props.card.answer}</span>)}
           </p>
         </Show>
-        <Show when={hasAuthor() && props.card.answer === ""}>
+        <Show when={hasAuthor() && !isFolded() && props.card.answer === ""}>
           <details class="stamps" open={props.isOpen}>
             <summary>{texts.answerWithStamp}</summary>
             <fieldset aria-busy={answer.busy()}>

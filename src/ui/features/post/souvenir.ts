@@ -76,7 +76,8 @@ export const souvenirsIn = (
     if (activity.type === "postcard-carried") {
       const { id, atMs, message, from, answer: stamp } = activity.card;
       const answer = { from: myName, to: from.name, stamp };
-      return stamp === "" ? [] : stampSouvenir(id, atMs, message, answer, view);
+      if (stamp === "") return [];
+      return { ...stampSouvenir(id, atMs, message, answer, view), authorKey: from.key };
     }
     if (activity.type !== "stamp") return [];
     // Only one stamp counts per postcard and signer, so nobody can fill the album.

@@ -213,7 +213,7 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
     const others = route.map(({ nara }) => nara).filter((name) => name !== me && name !== actor);
     const arrivalMs = flyPostcard(stage, [actor, ...others, me], route, 2000);
     const card = {
-      words,
+      words: words || spoken.foldedPostcard,
       caption: spoken[from.role === "author" ? "writtenBy" : "passedOnBy"](shownName(actor)),
       stamp: route.at(-1)?.stamp ?? "",
     };

@@ -23,6 +23,7 @@ export const StrangerActions = (props: StrangerActionsProps) => {
   const ownRequest = () =>
     friends.invitations.find(({ askedKey }) => askedKey === props.nara.publicKey);
   const canAsk = (): boolean =>
+    !friends.hidesStrangers &&
     !friends.requests.some(({ from }) => from.name === props.nara.name) &&
     (props.isHere || friends.postOffice !== "none" || ownRequest() !== undefined);
 

@@ -106,6 +106,13 @@ test("a stamp with which the person has answered is kept with the words of the p
   ]);
 });
 
+test("a quote that an earlier version stored names no author, because none was proven", () => {
+  const earlier = stampsOf([], ["🌙"]).map(({ authorKey, ...souvenir }) => souvenir);
+  expect(earlier.map(told)).toEqual([
+    ["Stamp for crow", "The postcard said: “rain”\nYou replied with 🌙"],
+  ]);
+});
+
 test("one answer to a postcard is kept of each nara that has signed it, and none of others", () => {
   const stamps = stampsOf([answerOf("bob", 2), answerOf("bob", 3), answerOf("stranger", 4)]);
   expect(new Set(stamps.map(({ id }) => id)).size).toBe(1);

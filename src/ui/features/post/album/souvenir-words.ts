@@ -38,9 +38,11 @@ export const wordsOf = (
   const answer = stampAnswerOf(souvenir);
   if (answer) {
     const [from, to] = [shownName(answer.from), shownName(answer.to)];
-    return answer.from === nara.name
-      ? words(texts.stampFor(to), texts.stampGiven(to, text, answer.stamp))
-      : words(texts.stampFrom(from), texts.stampReceived(from, answer.stamp));
+    if (answer.from !== nara.name)
+      return words(texts.stampFrom(from), texts.stampReceived(from, answer.stamp));
+    const quote = souvenir.authorKey ? texts.quoteOf(to, text) : texts.anonymousQuote(text);
+    const reply = texts.stampGiven(answer.stamp);
+    return words(texts.stampFor(to), text === "" ? reply : `${quote}\n${reply}`);
   }
   const agreed = figures ? texts.certificateText(figures.uptimeS * 1000) : text;
   return words(texts.certificateTitle(marks.length), agreed);

@@ -1,0 +1,138 @@
+/** What a page learns about strangers under each value of `--strangers`. */
+import { beforeAll, expect, test } from "vitest";
+import { accept } from "../../src/nara/base/outcome.ts";
+import { social } from "../../src/nara/events/social.ts";
+import { generateName } from "../../src/nara/identity/names.ts";
+import type { Nara } from "../../src/nara/nara.ts";
+import { service } from "../../src/nara/runtime/service.ts";
+import { type NaraViewDelta, withDelta } from "../../src/nara/view/view-parts.ts";
+import type { StrangerPolicy } from "../../src/shared/stranger-policy.ts";
+import { filterDelta, filterResult, filterView } from "../../src/worker/stranger-filter.ts";
+import { identifyStrangers } from "../../src/worker/strangers.ts";
+import { browserHost as host } from "../support/lively-village.ts";
+import { startPostNetwork } from "../support/post-network.ts";
+
+const stranger = generateName("stranger");
+
+const strangersOf = (nara: Nara, policy: StrangerPolicy) =>
+  identifyStrangers(nara, { current: () => policy, onChange: () => () => {} });
+
+const spammer = () =>
+  service("spammer", [], (nara) => ({
+    start() {
+      for (const type of ["tease", "gossip"])
+        nara.emit(social, { type, actor: nara.me.name, target: "ana", reason: "spam reason" });
+      return accept(undefined);
+    },
+  }));
+
+/** Ana has a friend. Two strangers write "spam" wherever they can, and everybody sends a postcard. */
+async function startVillage() {
+  const network = await startPostNetwork();
+  const { open, done, clock } = network;
+  const ana = await open("ana", { host });
+  const [firstView, deltas] = [ana.view(), [] as NaraViewDelta[]];
+  ana.watch((delta) => deltas.push(delta));
+  const [ben, ...strangers] = [
+    await open("ben", { host }),
+    await open(stranger, { host, extraServices: [spammer()] }),
+    await open("spam-name", { host, extraServices: [spammer()] }),
+  ] as const;
+  await done(ben.setPreferences({ nickname: "Benito" }));
+  await done(ben.acceptInvitation((await done(ana.invite())).code));
+  for (const nara of strangers) await done(nara.setPreferences({ nickname: "spam nickname" }));
+  await clock.pass({ minutes: 2 });
+  for (const nara of strangers) {
+    await done(nara.sendPostcard("spam card"));
+    await done(nara.wave("ana", "wave"));
+    await network.during(ana.remember(nara.memories()));
+  }
+  await done(ben.sendPostcard("from a friend"));
+  await done(network.residents[0]!.sendPostcard("from a resident"));
+  await done(ana.sendPostcard("my own"));
+  return { ...network, ana, firstView, deltas };
+}
+
+let village: Awaited<ReturnType<typeof startVillage>>;
+beforeAll(async () => {
+  village = await startVillage();
+}, 60_000);
+
+const messagesFor = (nara: Nara, policy: StrangerPolicy) =>
+  filterView(nara.view(), strangersOf(nara, policy)).postcards.carriedCards.map(
+    ({ message, foldedMessage }) => (foldedMessage ? { message, foldedMessage } : message),
+  );
+
+test("only the postcards of friends and residents are exempt from folding and hiding", async () => {
+  const { ana, done } = village;
+  const exempt = ["from a resident", "from a friend"];
+  const folded = { message: "", foldedMessage: "spam card" };
+  expect(messagesFor(ana, "shown")).toEqual([...exempt, "spam card", "spam card"]);
+  expect(messagesFor(ana, "folded")).toEqual([...exempt, folded, folded]);
+  expect(messagesFor(ana, "hidden")).toEqual(exempt);
+
+  await done(ana.answerPostcard(ana.view().postcards.carriedCards[2]!.id, "🌸"));
+  expect(messagesFor(ana, "folded")).toEqual([...exempt, "spam card", folded]);
+
+  // A resident passes on anybody's card.
+  const view = ana.view();
+  const [card] = view.postcards.carriedCards;
+  const carriedCards = [{ ...card!, from: { ...card!.from, role: "forwarder" as const } }];
+  const passedOn = { ...view, postcards: { ...view.postcards, carriedCards } };
+  expect(filterView(passedOn, strangersOf(ana, "hidden")).postcards.carriedCards).toEqual([]);
+});
+
+test("no free text of a hidden stranger reaches a page", async () => {
+  const { ana, firstView, deltas, during } = village;
+  const { details } = ana.recall;
+  const page = details.page({ kinds: [], name: "", words: "", cursor: "", limit: 500 });
+  const results: readonly (readonly [command: string, result: unknown])[] = [
+    ["recall", page],
+    ...page.entries.map(({ id }) => ["event", details.event(id)] as const),
+    ["beliefs", details.beliefs("ana", 0)],
+    ["life", details.life("ana")],
+    ["distances", details.distances()],
+    ["clout", await during(details.clout())],
+  ];
+  const sentToPage = (policy: StrangerPolicy): string => {
+    const strangers = strangersOf(ana, policy);
+    const data = [
+      filterView(ana.view(), strangers),
+      deltas.map((delta) => filterDelta(delta, strangers)).reduce(withDelta, firstView),
+      results.map(([command, result]) => filterResult(command, result, strangers)),
+    ];
+    // Only a report uses the signed card, and no component shows it.
+    return JSON.stringify(data, (key, value) => (key === "signedCard" ? undefined : value));
+  };
+  const spamIn = (text: string) => new Set(text.match(/spam.[a-z]+/g));
+  expect(spamIn(sentToPage("shown"))).toEqual(
+    new Set(["spam-name", "spam nickname", "spam card", "spam reason"]),
+  );
+  expect(sentToPage("hidden").match(/.{0,80}spam.{0,20}/g)).toBeNull();
+
+  const { neighbours, postcards } = filterView(ana.view(), strangersOf(ana, "hidden"));
+  const nicknames = Object.fromEntries(neighbours.map(({ name, nickname }) => [name, nickname]));
+  expect(nicknames).toMatchObject({ ben: "Benito", [stranger]: "" });
+  expect(postcards.home[0]?.hops).toHaveLength(6);
+});
+
+test("friend requests are refused on every path, and invitation links still work", async () => {
+  const { open, close, done, during } = await startPostNetwork({ refusesFriendRequests: true });
+  const options = { host, hidesStrangers: () => true };
+  await close(await open("cleo", options));
+  const [ana, ben] = [await open("ana", options), await open("ben", options)];
+  expect(await during(ben.askToBeFriends("ana"))).toMatchObject({
+    refusal: expect.stringContaining("Friend requests are turned off"),
+  });
+
+  // Mallory's program ignores the policy.
+  const mallory = await open("mallory", { host });
+  expect((await during(mallory.askToBeFriends("cleo"))).ok).toBe(false);
+  await during(mallory.askToBeFriends("ana"));
+  await close(ana);
+  const anaLater = await open("ana", { host });
+  expect(anaLater.view().friends.requests).toEqual([]);
+
+  await done(anaLater.acceptInvitation((await done(ben.invite())).code));
+  expect(ben.view().friends.all).toMatchObject([{ name: "ana" }]);
+});
