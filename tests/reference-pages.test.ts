@@ -6,6 +6,13 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { limits } from "../src/server/base/limits.ts";
+import {
+  counters,
+  gauges,
+  metricPrefix,
+  otherMetrics,
+  tableGauges,
+} from "../src/server/base/metrics.ts";
 import type { Rate } from "../src/server/base/token-bucket.ts";
 import { usage } from "../src/server/options/given-options.ts";
 import { optionRows } from "../src/server/options/option-table.ts";
@@ -74,6 +81,31 @@ test("the page of limits shows each limit with its comment", async () => {
       ...rows,
     ]),
   ).toMatchFileSnapshot("../docs/reference/limits.md");
+});
+
+test("the page of metrics shows each metric with its help text", async () => {
+  const labelled = (name: string, label?: string) => (label ? `${name}{${label}}` : name);
+  const rows = [
+    ...Object.entries(gauges),
+    ...Object.entries(tableGauges).map(([name, help]) => [labelled(name, "table"), help]),
+    ...Object.entries<{ help: string; label?: string }>(counters).map(([name, { help, label }]) => [
+      labelled(`${name}_total`, label),
+      help,
+    ]),
+    ...Object.entries(otherMetrics),
+  ];
+
+  await expect(
+    page("Metrics", "src/server/base/metrics.ts", [
+      "With `--metrics`, Prometheus can scrape `/metrics`. The endpoint has no authentication, so block it at your proxy.",
+      "It also has the standard `process_*` and `nodejs_*` metrics. [`deploy/alerts.yml`](../../deploy/alerts.yml) has alerting rules.",
+      "With or without this option, the log warns when a [table](limits.md) is 80, 90 and 100 % full.",
+      "",
+      row(`\`${metricPrefix}…\``, "meaning"),
+      "|---|---|",
+      ...rows.map(([name, help = ""]) => row(`\`${name}\``, help)),
+    ]),
+  ).toMatchFileSnapshot("../docs/reference/metrics.md");
 });
 
 const row = (...cells: readonly string[]): string => `| ${cells.join(" | ")} |`;

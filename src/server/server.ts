@@ -14,6 +14,7 @@ import { serveStatus } from "./admin/status.ts";
 import { createApi } from "./api/api.ts";
 import { openPushNotifier } from "./api/push-notifier.ts";
 import { createContext } from "./base/context.ts";
+import type { MetricsSample } from "./base/metrics.ts";
 import { createCensus } from "./cluster/census.ts";
 import { openCluster } from "./cluster/cluster.ts";
 import { watchBlocklist } from "./entry/blocklist.ts";
@@ -42,7 +43,9 @@ import { prepareResidents } from "./residents/own-residents.ts";
 import { chooseResidents } from "./residents/resident-souls.ts";
 import type { Resident } from "./residents/residents.ts";
 import { startWebsiteResidents, websiteMemory } from "./residents/website-residents.ts";
+import { watchCapacity } from "./store/capacity-warnings.ts";
 import { upgradeFormat } from "./store/format.ts";
+import { tables } from "./store/tables.ts";
 import { openPatCounter } from "./web/pats.ts";
 import { createStaticPages } from "./web/static-pages.ts";
 import { startWebApis } from "./web/web-apis.ts";
@@ -201,6 +204,24 @@ async function startParts(
     );
   atStop(() => relay?.stop());
 
+  // Monitoring.
+  const troubles = () =>
+    troublesOf({ plaza: villages.first.trouble(), bus: bus.trouble(), store: store.trouble() });
+  const sample = async (): Promise<MetricsSample> => {
+    const usage = await store.usage();
+    const gauges = {
+      ...relay?.gauges(),
+      ...villages.gauges(),
+      ...census.gauges(),
+      ready: troubles().length === 0 ? 1 : 0,
+      daily_active_users: usage.get(tables.activeUsers.name)?.entries,
+      waiting_mail: usage.get(tables.mail.name)?.entries,
+    };
+    return { gauges, tables: usage };
+  };
+  if (options.metrics) context.metrics.watchProcess();
+  atStop(watchCapacity(context, store));
+
   // The ports.
   const web = createWebServer({
     ...shared,
@@ -211,19 +232,8 @@ async function startParts(
     admitToPlaza: villages.admit,
     admitTunnel: relay?.admit,
     findNara: async (name) => (blocklist.hasNara(name) ? undefined : embeddedNaras.find(name)),
-    troubles: () =>
-      troublesOf({ plaza: villages.first.trouble(), bus: bus.trouble(), store: store.trouble() }),
-    metricsText: options.metrics
-      ? async () =>
-          context.metrics.text(
-            {
-              ...relay?.gauges(),
-              ...villages.gauges(),
-              ...census.gauges(),
-            },
-            await store.countEntries(),
-          )
-      : undefined,
+    troubles,
+    metricsText: options.metrics ? async () => context.metrics.text(await sample()) : undefined,
   });
   const listen = async (server: Server, port: number, optionToChange: string) => {
     atStop(() => server.close());

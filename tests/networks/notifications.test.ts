@@ -36,10 +36,11 @@ async function start(...responses: (PushResponse | "network error")[]) {
   const { clock } = network;
   const store = createMemoryStore(clock);
   const [sent, ttlsS, log]: [string[], number[], string[]] = [[], [], []];
+  const metrics = createMetrics();
   const notifier = await openPushNotifier({
     clock,
     store,
-    metrics: createMetrics(),
+    metrics,
     random: createSystemRandom(),
     publicUrl: [],
     warn: (_, text) => log.push(text),
@@ -74,6 +75,7 @@ async function start(...responses: (PushResponse | "network error")[]) {
     clock,
     store,
     notifier,
+    metrics,
     responses,
     sent,
     ttlsS,
@@ -98,6 +100,15 @@ test.each([200, 201, 202])(
     expect(sent).toHaveLength(3);
   },
 );
+
+test("each attempt is counted with its result", async () => {
+  const { write, clock, metrics } = await start({ status: 502 });
+  await write();
+  await clock.pass({ minutes: 10 });
+  const text = await metrics.text({ gauges: {}, tables: new Map() });
+  expect(text).toContain('push_attempts_total{result="transient"} 1');
+  expect(text).toContain('push_attempts_total{result="accepted"} 1');
+});
 
 test.each([
   { status: 429 },

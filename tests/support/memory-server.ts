@@ -1,10 +1,12 @@
 /** The real handlers of the server API, with in-memory connections under virtual time. */
+
 import { createListeners } from "../../src/nara/base/listeners.ts";
 import { refuse } from "../../src/nara/base/outcome.ts";
 import type { Clock } from "../../src/nara/base/ports.ts";
 import type { ServerApi } from "../../src/nara/base/server-api.ts";
 import { type ApiDeps, createApi } from "../../src/server/api/api.ts";
 import type { ApiCaller } from "../../src/server/api/handler.ts";
+import { createMetrics } from "../../src/server/base/metrics.ts";
 import type { BusSubscription } from "../../src/server/cluster/bus.ts";
 import { createMemoryBus } from "../../src/server/cluster/memory-bus.ts";
 import { createNameOwners } from "../../src/server/relay/names.ts";
@@ -36,6 +38,7 @@ export function createMemoryServer(clock: Clock, options: MemoryServerOptions = 
     store,
     clock,
     bus: createMemoryBus(),
+    metrics: createMetrics(),
     isSyncEnabled: true,
     ownerOf: names.ownerOf,
     lookUp: unknown,

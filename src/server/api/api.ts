@@ -1,8 +1,10 @@
 /** Validates requests to the server API and dispatches them (docs/reference/server-api.md). It knows no sockets. */
+
 import * as v from "valibot";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { type ApiError, type ApiMethod, apiMethods } from "../../nara/base/server-api.ts";
+import type { Metrics } from "../base/metrics.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { Store } from "../store/store.ts";
 import { createDirectoryHandlers, type DirectoryDeps } from "./directory.ts";
@@ -20,6 +22,7 @@ export interface ApiDeps
   readonly store: Store;
   readonly bus: Bus;
   readonly clock: Clock;
+  readonly metrics: Metrics;
   /** If false, stored copies and wrapped souls are deleted. */
   readonly isSyncEnabled: boolean;
   /** Returns and resets the number of pats for this public key. */
@@ -41,7 +44,7 @@ export function createApi(deps: ApiDeps): Api {
   const handlers: Partial<ApiHandlers> = {
     ...createMailHandlers({ ...deps, notifications, register }),
     ...createDirectoryHandlers(deps),
-    ...(isSyncEnabled && createSyncHandlers({ store, register })),
+    ...(isSyncEnabled && createSyncHandlers({ ...deps, register })),
     ...(isSyncEnabled && createRecoveryHandlers(deps)),
     "pats.take": async (_params, { key }) => accept(await deps.takePats(key)),
     ...deps.pushHandlers,

@@ -55,6 +55,7 @@ export async function openPushNotifier(deps: PushNotifierDeps): Promise<PushNoti
     if (target === undefined) return { type: "expired" };
     const payload = { notice, from, toKey: to.key, language: target.language };
     const result = await client.push(target, payload, arrivedAtMs);
+    metrics.add("push_attempts", 1, result.type);
     if (result.type === "accepted") await notified.put(id, new Uint8Array());
     if (result.type === "gone") await subscriptions.markGone(to.key, endpoint);
     return result;
@@ -63,7 +64,6 @@ export async function openPushNotifier(deps: PushNotifierDeps): Promise<PushNoti
   /** The path of an endpoint is a secret (RFC 8030 §8.3), so only its host is logged. */
   const logFailure = ({ endpoint }: PushDelivery, reason: string, consequence: string): void => {
     const host = URL.canParse(endpoint) ? new URL(endpoint).host : "an invalid address";
-    metrics.refuse("push: not accepted");
     warn("push", `a notification to ${host} failed (${reason}); ${consequence}`);
   };
 

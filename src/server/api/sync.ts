@@ -9,6 +9,7 @@
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import { apiLimits } from "../../nara/base/server-api.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import type { Metrics } from "../base/metrics.ts";
 import { createKeyQueues } from "../store/key-queues.ts";
 import type { Store, WriteResult } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
@@ -18,6 +19,7 @@ import type { Register } from "./registrations.ts";
 export interface SyncDeps {
   readonly store: Store;
   readonly register: Register;
+  readonly metrics: Metrics;
 }
 
 type SyncHandlers = ApiHandlers<"sync.list" | "sync.read" | "sync.append">;
@@ -25,7 +27,7 @@ type SyncHandlers = ApiHandlers<"sync.list" | "sync.read" | "sync.append">;
 export const segmentTables = (store: Store) =>
   [store.table(tables.segments), store.table(tables.reserveSegments)] as const;
 
-export function createSyncHandlers({ store, register }: SyncDeps): SyncHandlers {
+export function createSyncHandlers({ store, register, metrics }: SyncDeps): SyncHandlers {
   const [main, reserve] = segmentTables(store);
   /** A mutex for each user, because an append counts the segments before it writes. */
   const { inOrder } = createKeyQueues();
@@ -57,7 +59,10 @@ export function createSyncHandlers({ store, register }: SyncDeps): SyncHandlers 
         await Promise.all([main.delete(newKey), reserve.delete(newKey)]);
       return "failed";
     });
-    if (result === "stored") register(caller);
+    if (result === "stored") {
+      metrics.add("sync_bytes", data.length, "upload");
+      register(caller);
+    }
     return responseTo(result);
   };
 
@@ -70,6 +75,7 @@ export function createSyncHandlers({ store, register }: SyncDeps): SyncHandlers 
     async "sync.read"({ id }, caller) {
       const [segment] = await listSegments(store, `${caller.key} ${id}`);
       const data = await segment?.table.get(segment.key);
+      metrics.add("sync_bytes", data?.length ?? 0, "download");
       return accept(data === undefined ? null : fromUtf8(data));
     },
     "sync.append": (params, caller) => inOrder(caller.key, () => append(params, caller)),

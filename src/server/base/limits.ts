@@ -207,6 +207,8 @@ export const limits = {
   store: {
     /** The key that each name belongs to, after its nara was last here. */
     names: { keptMs: 7 * dayMs, maxEntries: 50_000 },
+    /** The names that have connected in the last day, for the metric of daily active users. */
+    activeUsers: { keptMs: dayMs, maxEntries: 250_000 },
     /** The village of each nara, after it was last here. */
     homes: { keptMs: 90 * dayMs, maxEntries: 250_000 },
     /** The key and the village of each nara that has a mailbox or a synced copy. */
@@ -242,7 +244,7 @@ export const limits = {
     /** Hashes of which device was notified of which friend. There is no further notification while the entry lasts. */
     notified: { keptMs: 60 * minuteMs, maxEntries: 50_000 },
     /** The pair of keys with which the server signs notifications. */
-    pushKeys: { keptMs: 3650 * dayMs, maxEntries: 1 },
+    pushKeys: { keptMs: 3650 * dayMs, maxEntries: 10 },
     /** Wrapped souls on their way to a device that is being linked, with up to 1 KB each. */
     rendezvous: { keptMs: 5 * minuteMs, maxEntries: 2000 },
     /** Chaus of naras that have just disappeared. */

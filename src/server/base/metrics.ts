@@ -1,80 +1,127 @@
-/** Counters for `/metrics` in Prometheus' text format. */
+/** The server's Prometheus metrics (docs/reference/metrics.md). Each server has its own registry. */
+import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
+import { version } from "../../../package.json";
 
-export interface Metrics {
-  add(name: Counter, amount: number): void;
-  /** Counts something that was refused, with the reason. */
-  refuse(reason: string): void;
-  /** Records how long an answered request took. */
-  observeMs(tookMs: number): void;
-  text(
-    gauges: Readonly<Record<string, number>>,
-    entriesByTable: ReadonlyMap<string, number>,
-  ): string;
+export const metricPrefix = "nara_relay_";
+
+/** The help text and the label of each counter. Label values come from small fixed sets, never from clients. */
+export const counters = {
+  requests: { help: "Requests to naras from outside that got a response." },
+  request_bytes: { help: "Body bytes of requests to naras from outside." },
+  response_bytes: { help: "Body bytes of the responses to these requests." },
+  neighbour_requests: { help: "Requests between naras of this server." },
+  egress_requests: { help: "Requests to naras on other servers that got a response." },
+  egress_bytes: { help: "Body bytes of these requests and their responses." },
+  refusals: { help: "Rejected connections, requests and messages.", label: "reason" },
+  push_attempts: {
+    help: "Attempts to send a push notification: accepted, expired, gone, rejected or transient.",
+    label: "result",
+  },
+  sync_bytes: { help: "Bytes of synced user data: upload or download.", label: "direction" },
+} as const;
+
+export const gauges = {
+  daily_active_users: "Naras that connected to any server of the cluster in the last 24 hours.",
+  waiting_mail: "Letters, waves, moves and friend requests that wait for their recipient.",
+  ready: "1 while the plaza, the bus and the store are available.",
+  tunnels: "Visitors connected to this server.",
+  visitors: "Visitors connected to all servers of the cluster.",
+  servers: "Servers of the cluster that this one can reach, including itself.",
+  residents: "Residents that run on this server.",
+  plaza_clients: "MQTT clients connected to this server.",
+  plaza_heard: "1 while the relay is connected to the first village's plaza.",
+  villages_open: "Villages with a plaza on this server.",
+  villages_hosted: "Villages whose residents run on this server.",
+  addresses: "Mesh addresses assigned in the first village.",
+  announcements: "Naras whose mesh address is known from a hey_there.",
+  streams: "Mesh requests that are waiting for a response.",
+  bus_exchanges: "Mesh requests that are waiting for a response from another server.",
+  held_bytes: "Bytes buffered for clients.",
+} as const;
+
+export const tableGauges = {
+  store_entries: "Entries in a table of the store.",
+  store_usage_ratio: "How full a table is, from 0 to 1. A full table rejects new entries.",
+} as const;
+
+export const otherMetrics = {
+  build_info: "Always 1. The label is the version of nara-tab.",
+  request_seconds: "Histogram of the duration of mesh requests.",
+} as const;
+
+type CounterName = keyof typeof counters;
+type LabelOf<Name extends CounterName> = (typeof counters)[Name] extends { label: string }
+  ? [label: string]
+  : [];
+
+/** The current values. A gauge that is absent or undefined is left out of the response. */
+export interface MetricsSample {
+  readonly gauges: { readonly [Name in keyof typeof gauges]?: number | undefined };
+  readonly tables: ReadonlyMap<string, { readonly entries: number; readonly ratio: number }>;
 }
 
-const counters = {
-  requests: "Requests to naras that were answered.",
-  request_bytes: "Body bytes of requests to naras.",
-  response_bytes: "Body bytes of their answers.",
-  neighbour_requests: "Requests from naras of this relay to others of it.",
-  egress_requests: "Requests from naras to others elsewhere that were answered.",
-  egress_bytes: "Their body bytes, both ways.",
-} as const;
-type Counter = keyof typeof counters;
-
-/** Upper limits of the buckets in the latency histogram, in seconds. */
-const buckets = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
-/**
- * There are only a few fixed reasons. This limit only protects the memory from a programming
- * mistake.
- */
-const maxReasons = 100;
+export interface Metrics {
+  add<Name extends CounterName>(name: Name, amount: number, ...label: LabelOf<Name>): void;
+  /** Counts something that was rejected. */
+  refuse(reason: string): void;
+  /** Records the duration of a mesh request. */
+  observeMs(durationMs: number): void;
+  /** Starts measuring the process: CPU, memory, open files, garbage collection and event loop lag. */
+  watchProcess(): void;
+  /** All metrics in the Prometheus text format. */
+  text(sample: MetricsSample): Promise<string>;
+}
 
 export function createMetrics(): Metrics {
-  const counts = new Map<Counter, number>();
-  const refused = new Map<string, number>();
-  const observed = new Array<number>(buckets.length).fill(0);
-  let sumS = 0;
-  let answers = 0;
+  const registry = new Registry();
+  const config = (name: string, help: string, label?: string) => ({
+    name: metricPrefix + name,
+    help,
+    labelNames: label === undefined ? [] : [label],
+    registers: [registry],
+  });
+  const counterByName = new Map(
+    Object.entries<{ help: string; label?: string }>(counters).map(([name, { help, label }]) => [
+      name,
+      new Counter(config(`${name}_total`, help, label)),
+    ]),
+  );
+  const gaugeByName = new Map(
+    Object.entries(gauges).map(([name, help]) => [name, new Gauge(config(name, help))]),
+  );
+  const entries = new Gauge(config("store_entries", tableGauges.store_entries, "table"));
+  const usage = new Gauge(config("store_usage_ratio", tableGauges.store_usage_ratio, "table"));
+  const durations = new Histogram({
+    ...config("request_seconds", otherMetrics.request_seconds),
+    buckets: [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10],
+  });
+  new Gauge(config("build_info", otherMetrics.build_info, "version")).set({ version }, 1);
+
+  const add: Metrics["add"] = (name, amount, ...label) =>
+    counterByName
+      .get(name)
+      ?.labels(...label)
+      .inc(amount);
+
   return {
-    add: (name, amount) => counts.set(name, (counts.get(name) ?? 0) + amount),
-    refuse: (reason) => {
-      if (refused.size < maxReasons || refused.has(reason)) {
-        refused.set(reason, (refused.get(reason) ?? 0) + 1);
+    add,
+    refuse: (reason) => add("refusals", 1, reason),
+    observeMs: (durationMs) => durations.observe(durationMs / 1000),
+    watchProcess: () => collectDefaultMetrics({ register: registry }),
+    text(sample) {
+      const values = new Map(Object.entries(sample.gauges));
+      for (const [name, gauge] of gaugeByName) {
+        const value = values.get(name);
+        if (value === undefined) gauge.remove();
+        else gauge.set(value);
       }
-    },
-    observeMs: (tookMs) => {
-      answers += 1;
-      sumS += tookMs / 1_000;
-      for (const [at, top] of buckets.entries()) {
-        if (tookMs / 1_000 <= top) observed[at] = (observed[at] ?? 0) + 1;
+      entries.reset();
+      usage.reset();
+      for (const [table, current] of sample.tables) {
+        entries.set({ table }, current.entries);
+        usage.set({ table }, current.ratio);
       }
-    },
-    text: (gauges, entriesByTable) => {
-      const lines = Object.entries(gauges).flatMap(([name, value]) => [
-        `# TYPE nara_relay_${name} gauge`,
-        `nara_relay_${name} ${value}`,
-      ]);
-      lines.push("# TYPE nara_relay_store_entries gauge");
-      for (const [table, count] of entriesByTable)
-        lines.push(`nara_relay_store_entries{table="${table}"} ${count}`);
-      for (const [name, help] of Object.entries(counters)) {
-        const full = `nara_relay_${name}_total`;
-        const value = counts.get(name as Counter) ?? 0;
-        lines.push(`# HELP ${full} ${help}`, `# TYPE ${full} counter`, `${full} ${value}`);
-      }
-      lines.push("# TYPE nara_relay_refusals_total counter");
-      for (const [reason, count] of refused) {
-        lines.push(`nara_relay_refusals_total{reason=${JSON.stringify(reason)}} ${count}`);
-      }
-      const took = "nara_relay_request_seconds";
-      lines.push(`# TYPE ${took} histogram`);
-      for (const [at, top] of buckets.entries()) {
-        lines.push(`${took}_bucket{le="${top}"} ${observed[at] ?? 0}`);
-      }
-      lines.push(`${took}_bucket{le="+Inf"} ${answers}`);
-      lines.push(`${took}_sum ${sumS}`, `${took}_count ${answers}`);
-      return `${lines.join("\n")}\n`;
+      return registry.metrics();
     },
   };
 }

@@ -39,7 +39,7 @@ function createProcedures({ store, bus }: RemoteServer) {
     startScan: (spec: TableSpec) =>
       scans.push(store.table(spec).scan()[Symbol.asyncIterator]()) - 1,
     continueScan: (scan: number) => scans[scan]?.next(),
-    countEntries: store.countEntries,
+    usage: store.usage,
     publish: bus.publish,
     request: bus.request,
   };
@@ -89,7 +89,7 @@ export function connectToServer(connection: Socket): RemoteServer {
   return {
     store: {
       table,
-      countEntries: () => call("countEntries"),
+      usage: () => call("usage"),
       trouble: () => (connection.destroyed ? "the server has stopped" : ""),
       // The server handles all that was sent before the end of the connection.
       close: () => new Promise((resolve) => connection.end(() => resolve())),

@@ -16,7 +16,7 @@ import {
   PermissionViolationError,
   type ServerInfo,
 } from "@nats-io/transport-node";
-import type { TableSpec } from "../store/store.ts";
+import type { TableSpec, TableUsage } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
 import { answersPing, subjectRoot } from "./nats-link.ts";
 
@@ -26,6 +26,7 @@ export class AccountLimitError extends Error {}
 export interface Bucket {
   /** Whether so many more bytes fit. It takes one request to NATS, unless storage is unlimited. */
   hasCapacity(manager: JetStreamManager, bytes: number): Promise<boolean>;
+  usage(manager: JetStreamManager): Promise<TableUsage>;
 }
 
 /** From `errors.json` of nats-server. */
@@ -150,11 +151,25 @@ export async function prepareBucket(
       const tier = (await readAccount(current, node)).tierOf(replicas);
       return tier === undefined || fits(tier.usedBytes + bytes, tier.maxBytes);
     },
+    async usage(current) {
+      const { state, config } = await current.streams.info(stream);
+      const tier = isAccountLimited
+        ? (await readAccount(current, node)).tierOf(replicas)
+        : undefined;
+      const ratio = Math.max(
+        state.messages / spec.maxEntries,
+        usedRatio(state.bytes, config.max_bytes),
+        tier ? usedRatio(tier.usedBytes, tier.maxBytes) : 0,
+      );
+      return { entries: state.messages, ratio: Math.min(1, ratio) };
+    },
   };
 }
 
-const fits = (bytes: number, limit: number | undefined): boolean =>
-  limit === undefined || limit < 0 || bytes <= usableShare * limit;
+const usedRatio = (bytes: number, limit: number | undefined): number =>
+  limit === undefined || limit < 0 ? 0 : bytes / (usableShare * limit);
+
+const fits = (bytes: number, limit: number | undefined): boolean => usedRatio(bytes, limit) <= 1;
 
 type Account = Awaited<ReturnType<typeof readAccount>>;
 

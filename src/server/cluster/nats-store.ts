@@ -16,7 +16,7 @@ import type { Log } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
 import { createWarn, type Warn } from "../base/log.ts";
 import { createKeyQueues } from "../store/key-queues.ts";
-import type { Store, Table, TableSpec, WriteResult } from "../store/store.ts";
+import type { Store, Table, TableSpec, TableUsage, WriteResult } from "../store/store.ts";
 import { bookkeepingBytes, maxKeyBytes } from "../store/store.ts";
 import { tables as catalogue } from "../store/tables.ts";
 import {
@@ -56,7 +56,7 @@ export function createNatsStore(link: NatsLink, log: Log): NatsStore {
   const tables = new Map<string, NatsTable>();
   let isClosed = false;
   /** Concurrent callers share one round of requests, so a flood on `/metrics` does not reach NATS. */
-  let counting: Promise<PromiseSettledResult<readonly [string, number]>[]> | undefined;
+  let counting: Promise<PromiseSettledResult<readonly [string, TableUsage]>[]> | undefined;
   const table = (spec: TableSpec) => {
     const opened = tables.get(spec.name) ?? openTable(spec, link, log, warn, () => isClosed);
     tables.set(spec.name, opened);
@@ -73,9 +73,9 @@ export function createNatsStore(link: NatsLink, log: Log): NatsStore {
       );
       return errors.find(Boolean);
     },
-    async countEntries() {
+    async usage() {
       counting ??= Promise.allSettled(
-        [...tables].map(async ([name, table]) => [name, await table.size()] as const),
+        [...tables].map(async ([name, table]) => [name, await table.usage()] as const),
       );
       const counts = await counting;
       counting = undefined;
@@ -97,7 +97,7 @@ interface NatsTable extends Table, Pick<Store, "trouble"> {
   /** Resolves when the bucket exists, or with the limit of the account that prevents it. */
   readonly prepared: Promise<string | undefined>;
   settled(): Promise<unknown>;
-  size(): Promise<number>;
+  usage(): Promise<TableUsage>;
 }
 
 function openTable(
@@ -287,7 +287,7 @@ function openTable(
     delete: async (key) => (await onKey(key, 0, () => remove(key))) ?? false,
     list: async (prefix) => (await admit(0, () => list(prefix))) ?? [],
     scan,
-    size: async () => (await attempt(({ streams }) => streams.info(stream))).state.messages,
+    usage: () => attempt((manager, bucket) => bucket.usage(manager)),
     trouble: () => trouble,
     settled,
   };

@@ -472,7 +472,7 @@ export const optionTable = {
     schema: port,
   },
   metrics: {
-    help: "answer /metrics for Prometheus, to all who can reach the port",
+    help: "serve Prometheus metrics at /metrics, without authentication",
     schema: onOrOff,
   },
   config: {

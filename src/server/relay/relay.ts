@@ -10,7 +10,7 @@ import { meshPort } from "../../nara/mesh/wire/address.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import type { Api } from "../api/api.ts";
 import type { ServerContext } from "../base/context.ts";
-import { limits } from "../base/limits.ts";
+import type { MetricsSample } from "../base/metrics.ts";
 import { waitUntil } from "../base/wait-until.ts";
 import type { Bus } from "../cluster/bus.ts";
 import { type Blocklist, blockedText } from "../entry/blocklist.ts";
@@ -20,6 +20,7 @@ import type { Sources } from "../entry/sources.ts";
 import type { Homes } from "../plaza/homes.ts";
 import type { Villages } from "../plaza/villages.ts";
 import type { Store } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import {
   type Addressing,
   createHostAddresses,
@@ -77,7 +78,7 @@ export interface Relay {
   /** Whether this nara has a tunnel to this server now, or has opened one to another server of the cluster. */
   hasVisitor(name: string): boolean;
   /** For `/metrics`. */
-  gauges(): Readonly<Record<string, number>>;
+  gauges(): MetricsSample["gauges"];
   /** Waits a moment for open calls, and then closes all tunnels. */
   stop(): Promise<void>;
 }
@@ -120,7 +121,9 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
   const routes = createRoutes({ ...parts, egress, present, addressesIn });
   const directoryOf = (asker: NaraInVillage) =>
     directoryFor({ ...parts, present, announced, names }, asker);
-  const visitParts = { ...parts, names, present, routes, directoryFor: directoryOf };
+  const activeUsers = parts.store.table(tables.activeUsers);
+  const markActive = (name: string): void => void activeUsers.put(name, new Uint8Array());
+  const visitParts = { ...parts, names, present, routes, directoryFor: directoryOf, markActive };
   const newPermit = createReadPermits();
   let isStopping = false;
 
@@ -128,10 +131,11 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
     for (const { name, publicKey, dismiss } of visitors())
       if (blocklist.hasNara(name, publicKey)) dismiss(closeCode.policy, blockedText);
   });
-  // A nara may stay for longer than its name is kept.
+  // A nara may stay connected for longer than these entries last.
   const renewal = setInterval(() => {
     for (const nara of present.byName.values()) names.renew(nara, nara.source.quota);
-  }, limits.store.names.keptMs / 7);
+    for (const { name } of visitors()) markActive(name);
+  }, tables.activeUsers.keptMs / 2);
 
   return {
     admit(connection, host) {

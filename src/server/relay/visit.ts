@@ -32,6 +32,8 @@ export interface TunnelVisitParts extends ServerContext {
   readonly blocklist: Blocklist;
   readonly names: NameOwners;
   readonly homes: Homes;
+  /** Counts a nara as a daily active user. */
+  markActive(name: string): void;
   readonly present: PresentNaras;
   readonly routes: Routes;
   guidesOf(village: number): Promise<readonly Guide[]>;
@@ -65,6 +67,7 @@ export async function visit(
   const { village, plaza, whenReady, leave } = seat.value;
   if (!connection.isOpen()) return leave();
   connection.onClose(leave);
+  parts.markActive(name);
   const guides = await parts.guidesOf(village);
   if (village !== firstVillage) await waitAtMost(parts.clock, maxWaitForResidentsMs, whenReady());
   if (connection.isOpen())

@@ -5,7 +5,7 @@
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
 import { createKeyQueues } from "./key-queues.ts";
-import type { Store, Table, TableSpec, WriteResult } from "./store.ts";
+import type { Store, Table, TableSpec, TableUsage, WriteResult } from "./store.ts";
 import { bookkeepingBytes, maxKeyBytes } from "./store.ts";
 
 /** Holds the values of one table. It gets one call at a time for each key, and never rejects. */
@@ -20,6 +20,8 @@ export interface TableMedium {
   write(key: string, value: Uint8Array, writtenMs: number): Promise<boolean>;
   /** @returns false if it failed */
   remove(key: string): Promise<boolean>;
+  /** The used part of the medium's own limit on bytes, if it has one. */
+  usedRatio?(): number;
 }
 
 const sweepEveryMs = 10_000;
@@ -36,7 +38,7 @@ export function createLocalStore(clock: Clock, mediumOf: (name: string) => Table
       if (isClosed) void table.close();
       return table;
     },
-    countEntries: async () => new Map([...tables].map(([name, table]) => [name, table.size()])),
+    usage: async () => new Map([...tables].map(([name, table]) => [name, table.usage()])),
     trouble: () => "",
     async close() {
       isClosed = true;
@@ -49,7 +51,7 @@ function openTable(
   { name, keptMs, maxEntries }: TableSpec,
   medium: TableMedium,
   clock: Clock,
-): Table & Pick<Store, "close"> & { size(): number } {
+): Table & Pick<Store, "close"> & { usage(): TableUsage } {
   /** The time of the last write of each key, oldest first. */
   const times = new Map<string, number>();
   /** An index for `list`: the keys by their first word. */
@@ -147,7 +149,10 @@ function openTable(
   }
 
   return {
-    size: () => times.size,
+    usage: () => ({
+      entries: times.size,
+      ratio: Math.max(times.size / maxEntries, medium.usedRatio?.() ?? 0),
+    }),
     get: (key) => inOrder(key, () => read(key)),
     put: (key, value, writtenMs) => write(key, value, async () => true, writtenMs),
     create: (key, value) => write(key, value, async () => !has(key)),

@@ -12,6 +12,7 @@ export function createMemoryStore(clock: Clock): Store {
     const sizeOf = (key: string): number => values.get(key)?.length ?? 0;
     return {
       load: async () => [],
+      usedRatio: () => bytes / maxTableBytes,
       read: async (key) => values.get(key)?.slice(),
       async write(key, value) {
         const total = bytes + value.length - sizeOf(key);

@@ -32,11 +32,13 @@ export function storeAcceptance(name: string, start: () => Promise<StoreUnderTes
       expect(await table.get("alice")).toBeUndefined();
     });
 
-    test("entries are counted by table", async () => {
-      const { store, table } = await open();
+    test("each table reports how full it is", async () => {
+      const { store, table } = await open(4);
       for (const key of ["a", "b", "b", "c"]) await table.put(key, one);
       await table.delete("a");
-      expect([...(await store.countEntries())]).toEqual([[expect.stringMatching(/^parcels/), 2]]);
+      expect([...(await store.usage())]).toEqual([
+        [expect.stringMatching(/^parcels/), { entries: 2, ratio: 0.5 }],
+      ]);
     });
 
     test("keys are any text, and are listed by prefix", async () => {

@@ -56,6 +56,12 @@ export interface Table {
   scan(): AsyncIterable<StoredEntry>;
 }
 
+export interface TableUsage {
+  readonly entries: number;
+  /** From 0 to 1, measured against the nearest limit on entries or bytes. */
+  readonly ratio: number;
+}
+
 export interface Store {
   /** Undefined unless this process has the store in a folder. */
   readonly folder?: string;
@@ -63,8 +69,8 @@ export interface Store {
   readonly maxTableBytes?: number;
   /** The same name gives the same table, with the first spec. */
   table(spec: TableSpec): Table;
-  /** The approximate number of entries by table. It omits unreachable tables instead of waiting for them. */
-  countEntries(): Promise<ReadonlyMap<string, number>>;
+  /** The approximate usage of each open table, by name. It omits unreachable tables instead of waiting for them. */
+  usage(): Promise<ReadonlyMap<string, TableUsage>>;
   /** "" or why the store cannot be reached, for /readyz. Operations wait meanwhile. */
   trouble(): string;
   /** Waits for all writes. Later writes fail. */

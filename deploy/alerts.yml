@@ -1,0 +1,55 @@
+# Prometheus alerting rules for nara-tab (docs/reference/metrics.md).
+# Start the server with --metrics, name the scrape job "nara-tab", and list this file in rule_files.
+groups:
+  - name: nara-tab
+    rules:
+      - alert: NaraTabDown
+        expr: up{job="nara-tab"} == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} does not respond."
+
+      - alert: NaraTabNotReady
+        expr: nara_relay_ready == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} cannot reach its plaza, bus or store."
+          description: "/readyz says which."
+
+      - alert: NaraTabTableNearlyFull
+        expr: max by (job, table) (nara_relay_store_usage_ratio) > 0.8
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "The table {{ $labels.table }} is {{ $value | humanizePercentage }} full."
+          description: "A full table rejects new entries. Run `nara-tab status`, and check the log for abuse."
+
+      - alert: NaraTabPushFailing
+        expr: |
+          sum by (job) (increase(nara_relay_push_attempts_total{result=~"rejected|transient"}[1h])) > 10
+          and
+          sum by (job) (increase(nara_relay_push_attempts_total{result=~"rejected|transient"}[1h]))
+            / sum by (job) (increase(nara_relay_push_attempts_total[1h])) > 0.5
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "Most push notifications are failing."
+          description: "The log names the push service and the error."
+
+      - alert: NaraTabCpuSaturated
+        expr: rate(process_cpu_seconds_total{job="nara-tab"}[5m]) > 0.85
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} is using almost a whole core."
+          description: "A server runs on one core. Add another server, or look for a flood in nara_relay_refusals_total."
+
+      - alert: NaraTabVersionsDiffer
+        expr: count by (job) (count by (job, version) (nara_relay_build_info)) > 1
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "The servers of the cluster have run different versions for an hour."
+          description: "Finish the rolling upgrade."
