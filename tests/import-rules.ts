@@ -87,6 +87,7 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "base",
     "store",
     "cluster",
+    "erasure",
     "api",
     "entry",
     "plaza",

@@ -48,6 +48,7 @@ const noRelay: TunnelClient = {
   ...noMesh,
   village: () => firstVillage,
   isDisplaced: () => false,
+  isErased: () => false,
   lastEnd: () => "refused",
   guides: () => [],
   reconnectNow: () => {},

@@ -23,6 +23,7 @@ import { hostAndPort, listenOn } from "./entry/listen.ts";
 import { createRequestRules } from "./entry/request-rules.ts";
 import type { SourceLimits } from "./entry/source.ts";
 import { createSources } from "./entry/sources.ts";
+import { openErasures } from "./erasure/erasures.ts";
 import type { Options } from "./options/options.ts";
 import { openBridge } from "./plaza/bridge.ts";
 import { createHomes } from "./plaza/homes.ts";
@@ -101,9 +102,13 @@ async function startParts(
   const certificate = certificateFiles && must(readCertificate(certificateFiles));
 
   // What the server keeps, and how it reaches other servers.
-  const { store, bus, leases, close } = must(await openCluster(context, options));
-  atStop(close);
-  must(await upgradeFormat(store));
+  const cluster = must(await openCluster(context, options));
+  atStop(cluster.close);
+  must(await upgradeFormat(cluster.store));
+  const erasures = await openErasures({ ...context, ...cluster });
+  atStop(erasures.stop);
+  const { bus, leases } = cluster;
+  const { store } = erasures;
   const isInCluster = options.nats.length > 0;
   const census = createCensus(context.clock, bus);
   atStop(census.stop);
@@ -132,7 +137,7 @@ async function startParts(
   });
   atStop(sources.waitForClosing);
   const rules = createRequestRules({ ...options, ...context, usesTls: certificate !== undefined });
-  const shared = { ...context, store, bus, blocklist, sources, rules };
+  const shared = { ...context, store, bus, blocklist, erasures, sources, rules };
 
   // Where naras meet.
   const remote = { urls: options.plaza, insecure: options.plazaInsecure };
@@ -148,7 +153,7 @@ async function startParts(
     async startResidents(village, plaza): Promise<VillageResidents> {
       if (typeof village === "number") return residents.start(village, plaza);
       const create = (identity: Identity, ports: Ports) =>
-        createResident(identity, ports, websiteMemory);
+        createResident(identity, { ...ports, erasures }, websiteMemory);
       return startWebsiteResidents({ ...context, create }, plaza);
     },
   });
@@ -186,7 +191,7 @@ async function startParts(
       ...{ ...shared, options, souls, homes, embeddedNaras },
       earlierSummaries: earlier.summaries,
       relay: () => relay,
-      create: createResident,
+      create: (identity, ports, memory) => createResident(identity, { ...ports, erasures }, memory),
     }),
   );
   const relay: Relay | undefined =

@@ -16,6 +16,8 @@ const base58Id = /^[1-9A-HJ-NP-Za-km-z]{1,64}$/;
 export const tunnelProtocol = "nara-tunnel";
 /** The close reason of a tunnel whose key has opened another one. */
 export const displacedReason = "opened again elsewhere";
+/** The close reason of a tunnel whose key has been erased. */
+export const erasedReason = "this nara has been erased";
 /** The frames of docs/reference/tunnel.md §3. */
 const tunnelVersion = 1;
 /** The same as for signed requests of the mesh (docs/reference/protocol/mesh-runtime-checkpoints.md §1). */

@@ -5,7 +5,9 @@ import { loadMqttJs } from "../adapters/plaza/mqtt-plaza.ts";
 import { createSystemRandom } from "../adapters/random.ts";
 import { connectToServer, subscribingAfter } from "../adapters/server-connection.ts";
 import { createServerTime, fetchTime, type ServerTime } from "../adapters/server-time.ts";
+import { accept } from "../nara/base/outcome.ts";
 import type { Cancel, Log, Ports } from "../nara/base/ports.ts";
+import { noServer } from "../nara/base/server-api.ts";
 import type { CurrentTexts } from "../nara/base/texts.ts";
 import { waitAtMost } from "../nara/base/wait-at-most.ts";
 import { encodeBase64 } from "../nara/codec/base64.ts";
@@ -20,7 +22,7 @@ import { createRecoveryCookie, noRecoveryCookie } from "./devices/recovery-cooki
 import { eventsAboutItself } from "./guest-memories.ts";
 import { createHost, type Host } from "./host.ts";
 import { createHostLanguage } from "./host-language.ts";
-import type { NaraMaker } from "./hosted-nara.ts";
+import type { HostedNara, NaraMaker } from "./hosted-nara.ts";
 import { createIndexedDbValues, createValuesInMemory } from "./key-values.ts";
 import { keepClout } from "./last-clout.ts";
 import type { Locks } from "./locks.ts";
@@ -93,6 +95,8 @@ const maxWaitForTimeMs = 300;
 /** After this time without the time of the server, the nara speaks with that of the device. */
 const maxSilentForTimeMs = 30_000;
 
+const maxWaitForChauMs = 3000;
+
 interface NaraMakerDeps extends Pick<Ports, "clock" | "random" | "log"> {
   readonly values: HostStorage;
   readonly texts: CurrentTexts;
@@ -111,7 +115,7 @@ async function createNaraMaker(
   const configuredPlaza = hasServer ? "" : await findPlazaOfStaticHost(shared.log);
   return {
     publicKeyOf: ({ soul }) => encodeBase64(crypto.keyPair(soul.seed).publicKey),
-    create(identity, settings, continuation) {
+    create(identity, settings, { onErased, ...continuation }) {
       const keyPair = crypto.keyPair(identity.soul.seed);
       const { relayUrl, invitedBy } = settings;
       const plazaUrl = settings.plazaUrl || configuredPlaza;
@@ -147,6 +151,7 @@ async function createNaraMaker(
       // Two devices displace each other's tunnels until they agree on the plaza which of them stops.
       connection.mesh.onChange(() => {
         if (connection.mesh.isDisplaced()) nara.runtime.reconnectPlazaNow();
+        if (connection.mesh.isErased()) onErased?.();
       });
       const setPublicWebApi = (isPublic: boolean): void =>
         nara.setWebApi(isPublic ? createNaraWebApi : undefined);
@@ -160,12 +165,19 @@ async function createNaraMaker(
       // The relay refuses a nara with a wrong time.
       const stopFollowingTime = time.onChange(connection.mesh.reconnectNow);
       let stopWatching: Cancel = () => {};
-      const endWith = (stopped: Promise<void>): Promise<void> => {
+      const endWith = <Result>(stopped: Promise<Result>): Promise<Result> => {
         visits.stop();
         outbox.stop();
         stopFollowingTime();
         stopWatching();
         return stopped.finally(connection.mesh.stop);
+      };
+      const { server = noServer } = connection;
+      const erase: HostedNara["erase"] = async () => {
+        // The chau goes first, because the plaza drops all messages of an erased nara.
+        await waitAtMost(shared.clock, maxWaitForChauMs, nara.stop());
+        const response = await server.request("nara.erase", {});
+        return connection.mesh.isErased() ? accept(undefined) : response;
       };
       return {
         ...nara,
@@ -184,6 +196,8 @@ async function createNaraMaker(
           outbox.start();
           void keepClout({ ...kept, values: notes });
         },
+        serverState: server.state,
+        erase: () => endWith(erase()),
         stop: () => endWith(nara.stop()),
         stopWithoutChau: () => endWith(nara.stopWithoutChau()),
       };

@@ -173,6 +173,7 @@ export function createCommandHandler(
     }),
     "use-here": inTurn(runner.useHere),
     "sign-out": inTurn(runner.signOut),
+    erase: inTurn(runner.erase),
     "go-to-village": inTurn(({ village }) => runner.goToVillage(village)),
     "wrap-soul": inTurn(async ({ key }) => {
       const present = runner.identity();

@@ -71,6 +71,8 @@ export const commands = {
   "use-here": takes(nothing).returns<void>(),
   /** Removes the recovery cookie and all stored data from this device. */
   "sign-out": takes(nothing).returns<void>(),
+  /** Erases the nara at its server, and then signs out. */
+  erase: takes(nothing).returns<void>(),
   /** Brings the nara to the village of a website, or back to its plaza if that is "". */
   "go-to-village": takes(v.object({ village: text })).returns<void>(),
   /** Encrypts the soul for another device that knows the link code. */

@@ -1,5 +1,7 @@
 /** What a host needs of a nara, the settings that it starts with, and how changed ones are applied. */
 
+import type { Outcome } from "../nara/base/outcome.ts";
+import type { ApiError, ServerApi } from "../nara/base/server-api.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { MemoryProfile } from "../nara/identity/memory-mode.ts";
 import type { Nara, NaraParts } from "../nara/nara.ts";
@@ -28,6 +30,12 @@ export interface HostedNara extends Pick<Nara, MethodsUsedByHost> {
   readonly outbox: Omit<Outbox, "start" | "stop">;
   /** See reachability.ts. */
   reachesOthers(): Promise<boolean>;
+  /**
+   * Stops the nara, and erases it at its server. After an error, the server may or may not have done so.
+   * `unsupported`: there is no server that could.
+   */
+  erase(): Promise<Outcome<unknown, ApiError>>;
+  serverState: ServerApi["state"];
 }
 
 /** Creates naras with the cryptography and the connections of this browser. */
@@ -37,7 +45,10 @@ export interface NaraMaker {
   create(
     identity: Identity,
     settings: StartSettings,
-    continuation: Pick<NaraParts, "earlierLife" | "onReplaced">,
+    continuation: Pick<NaraParts, "earlierLife" | "onReplaced"> & {
+      /** The server reports that this nara has been erased. */
+      onErased?(): void;
+    },
   ): HostedNara;
 }
 

@@ -31,7 +31,7 @@ import { type HostState, isEmptyNewborn, type NaraCopy, type ToHost } from "./pr
 import type { SettingChange, Settings } from "./settings.ts";
 import type { SoulStore } from "./soul-store.ts";
 import type { HostStorage, StorageState } from "./storage.ts";
-import { migrateDevice } from "./stored-user-data.ts";
+import { deleteUserData, migrateDevice } from "./stored-user-data.ts";
 import { filterDelta, filterView } from "./stranger-filter.ts";
 import { createWorkQueue } from "./work-queue.ts";
 import { villageOf } from "./worker-names.ts";
@@ -81,6 +81,8 @@ export interface NaraRunner {
   useHere(): Promise<Outcome<void>>;
   /** Stops the nara, and deletes the cookie and all stored data. Call it inside `inTurn` only. */
   signOut(): Promise<Outcome<void>>;
+  /** Erases the nara at its server, and then signs out. Call it inside `inTurn` only. */
+  erase(): Promise<Outcome<void>>;
   /**
    * Brings the nara to the village of a website, or back to its plaza if that is "". Back on its plaza,
    * it has its earlier memories, and none from the village. Call it inside `inTurn` only.
@@ -119,9 +121,10 @@ interface VillageVisit {
 
 type Phase =
   | { readonly is: "stopped" }
-  | { readonly is: "signed-out" }
+  | { readonly is: "signed-out"; readonly isErased: boolean }
   | { readonly is: "no-nara"; readonly reason: "requested" | RestoreError }
   | { readonly is: "soul-unreadable"; readonly stored: string; readonly why: string }
+  | { readonly is: "erased"; readonly identity: Identity; readonly unlock: Cancel }
   | { readonly is: "elsewhere"; readonly identity: Identity; readonly stopWaiting: Cancel }
   | {
       readonly is: "on-other-device";
@@ -147,6 +150,8 @@ const stopTimeoutMs = 3000;
 /** How long a replaced nara may take to upload its last changes. It may have to reconnect its tunnel. */
 const finalSyncTimeoutMs = 10_000;
 const maxRestoreDelayMs = 15_000;
+/** The server forgets an erasure after a year, and the device must not upload the nara even then. */
+const erasedFlagOf = ({ id }: Identity): string => `erased ${id}`;
 
 export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
   const { clock, random, store, locks, cookie, texts } = parts;
@@ -191,6 +196,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     }
     const waiting: Phase = { is: "no-nara", reason: restored.refusal };
     enter(waiting);
+    if (restored.refusal === "erased") return void cookie.remove();
     const retry = async (): Promise<void> => {
       if (phase === waiting)
         await restoreAndRun(hello, stopsBefore, Math.min(2 * retryDelayMs, maxRestoreDelayMs));
@@ -238,12 +244,15 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     await migrateDevice(parts, identity);
     const stored = await store.readSettings();
     const maker = await parts.maker;
+    const isErased = (await parts.storage.get(erasedFlagOf(identity))) !== undefined;
     if (stopsBefore !== stops) return unlock();
+    if (isErased) return enter({ is: "erased", identity, unlock });
     const plaza = checkPlazaUrl(stored.plazaUrl, origin, texts());
     const settings = { ...stored, plazaUrl: plaza.ok ? plaza.value : "" };
     const nara = maker.create(identity, startSettingsOf(settings, villageVisit), {
       earlierLife: life,
       onReplaced: () => void queue.run(() => leaveToOtherDevice(nara)),
+      onErased: () => void queue.run(() => noticeErasure(nara)),
     });
     nara.start();
     // The first view must contain the user data. If loading fails, the state of the storage says so.
@@ -297,17 +306,51 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     await waitAtMost(clock, stopTimeoutMs, nara.stopWithoutChau());
   };
 
+  /** Nothing is deleted yet: the operator may have erased the nara, and replaced naras would be lost too. */
+  const noticeErasure = async (nara: HostedNara): Promise<void> => {
+    const [old, stopsBefore] = [phase, stops];
+    if (old.is !== "running" || old.nara !== nara) return;
+    await stopNara(old, true);
+    await markErased(old, stopsBefore);
+    parts.onState();
+  };
+
+  const markErased = async ({ identity, unlock }: Running, stopsBefore: number): Promise<void> => {
+    await parts.storage.set(erasedFlagOf(identity), true);
+    if (stopsBefore === stops) phase = { is: "erased", identity, unlock };
+    else unlock();
+  };
+
+  const erase = async (): Promise<Outcome<void>> => {
+    const [old, stopsBefore] = [phase, stops];
+    if (old.is !== "running") return refuse(whyNoNara(old, texts()));
+    if (old.villageVisit !== undefined || old.nara.serverState() === "disconnected")
+      return refuse(texts().host.eraseOffline);
+    if (old.nara.serverState() === "unsupported") return signOut(true);
+    old.stopWatching();
+    phase = { is: "stopped" };
+    const erased = await old.nara.erase();
+    if (!erased.ok) {
+      // If only the response was lost, the nara learns of its erasure when it reconnects.
+      await run(old.identity, old.unlock, stopsBefore);
+      return refuse(texts().host[erased.refusal === "quota" ? "eraseQuota" : "eraseOffline"]);
+    }
+    await markErased(old, stopsBefore);
+    return signOut();
+  };
+
   const useHere = async (): Promise<Outcome<void>> => {
     const old = phase;
     if (old.is === "on-other-device") await run(old.identity, old.unlock, stops, old.continuation);
     return accept(undefined);
   };
 
-  const signOut = async (): Promise<Outcome<void>> => {
+  const signOut = async (isErased = phase.is === "erased"): Promise<Outcome<void>> => {
     const [old, stopsBefore] = [phase, stops];
     if (!("unlock" in old)) return refuse(whyNoNara(old, texts()));
     // Only the server can delete the cookie. If it stayed, it would sign the next visitor in.
-    if (!(await cookie.remove())) return refuse(texts().host.signOutOffline);
+    const isCookieHarmless = (await cookie.remove()) || old.is === "erased";
+    if (!isCookieHarmless) return refuse(texts().host.signOutOffline);
     if (old.is === "running") {
       // Pages also cancel the browser's subscription, so a failure only leaves a dead entry at the server.
       await waitAtMost(clock, stopTimeoutMs, old.nara.unsubscribePush());
@@ -318,7 +361,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     if (stopsBefore !== stops) return result;
     if (isCleared) {
       old.unlock();
-      enter({ is: "signed-out" });
+      enter({ is: "signed-out", isErased });
       enter({ is: "no-nara", reason: "requested" });
     } else await run(old.identity, old.unlock, stopsBefore);
     return result;
@@ -371,10 +414,11 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     if (unlock === undefined) return refuse(texts().host.closeOtherTab(next.name));
     const replaced = isSame || !("identity" in old) ? undefined : old.identity;
     const isDiscarded =
-      discardsNewborn &&
-      old.is === "running" &&
-      parts.storage.state() === "working" &&
-      isEmptyNewborn(old.nara.view());
+      old.is === "erased" ||
+      (discardsNewborn &&
+        old.is === "running" &&
+        parts.storage.state() === "working" &&
+        isEmptyNewborn(old.nara.view()));
     const written = await replaceSoul(
       next,
       isDiscarded ? undefined : replaced,
@@ -388,6 +432,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
       if (old.is === "running") await stopNara(old, isSame);
       if (!keepsLock) old.unlock();
     }
+    if (old.is === "erased" && !keepsLock) await deleteUserData(parts, old.identity);
     // The next nara sets its own cookie once it syncs, which also repairs a failure of this request.
     if (replaced !== undefined || (old.is === "no-nara" && old.reason === "not-found"))
       void cookie.remove();
@@ -466,7 +511,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
       isStarted = false;
       stops += 1;
       if (old.is === "elsewhere") old.stopWaiting();
-      if (old.is === "on-other-device") old.unlock();
+      if (old.is === "on-other-device" || old.is === "erased") old.unlock();
       if (old.is !== "running") return;
       old.stopWatching();
       const stopping = old.nara.stop();
@@ -482,7 +527,8 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     inTurn: queue.run,
     changeIdentity,
     useHere,
-    signOut,
+    signOut: () => signOut(),
+    erase,
     goToVillage,
     copy: async () => (phase.is === "running" ? copyOf(phase) : undefined),
     restart,
@@ -493,7 +539,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
 function whyNoNara(phase: Phase, { host }: Texts): string {
   if (phase.is === "elsewhere") return host.useOtherTab(phase.identity.name);
   if (phase.is === "on-other-device") return host.onOtherDevice(phase.identity.name);
-  return phase.is === "soul-unreadable" || phase.is === "no-nara" ? host.noNara : host.starting;
+  return phase.is === "stopped" || phase.is === "signed-out" ? host.starting : host.noNara;
 }
 
 function stateOf(phase: Phase, storage: StorageState, restoredId: string | undefined): HostState {
@@ -503,11 +549,12 @@ function stateOf(phase: Phase, storage: StorageState, restoredId: string | undef
     case "no-nara":
       return { status: "no-nara", reason: phase.reason };
     case "signed-out":
-      return { status: "signed-out" };
+      return { status: "signed-out", isErased: phase.isErased };
     case "soul-unreadable":
       return { status: "soul-unreadable", stored: phase.stored, why: phase.why };
+    case "erased":
     case "elsewhere":
-      return { status: "elsewhere", name: phase.identity.name };
+      return { status: phase.is, name: phase.identity.name };
     case "on-other-device":
       return { status: "on-other-device", name: phase.identity.name, isSyncOff: phase.isSyncOff };
     case "running":

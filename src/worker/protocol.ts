@@ -132,6 +132,8 @@ const timeoutsMs: { readonly [Name in CommandName]?: number } = {
   "export-events": 600_000,
   "import-events": 600_000,
   "import-soul": 600_000,
+  // It waits for the server, and then for the deletion of the cookie.
+  erase: 90_000,
 };
 export const commandTimeoutMs = (name: CommandName): number => timeoutsMs[name] ?? usualTimeoutMs;
 
@@ -150,10 +152,12 @@ export type HostState =
       /** This host has restored the nara with the recovery cookie. */
       readonly isRestored?: boolean;
     }
+  /** The server has erased this nara. Its data stays on this device until the user signs out. */
+  | { readonly status: "erased"; readonly name: string }
   /** There is no nara yet. The user signs in, or asks for a new one. `requested`: by `bringsNara`. */
   | { readonly status: "no-nara"; readonly reason: "requested" | RestoreError }
   /** Pages must delete what they have stored. It is followed by `no-nara`. */
-  | { readonly status: "signed-out" }
+  | { readonly status: "signed-out"; readonly isErased: boolean }
   /** The stored soul cannot be read. Nothing is overwritten until the person decides. */
   | { readonly status: "soul-unreadable"; readonly stored: string; readonly why: string }
   /** Another host of this browser profile runs this nara. */

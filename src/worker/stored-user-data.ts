@@ -1,4 +1,4 @@
-/** Writes the user data of naras that are not running: before a rename, and to migrate version 0.2. */
+/** Writes the user data of naras that are not running: before a rename, after an erasure, and to migrate version 0.2. */
 import * as v from "valibot";
 import type { Outcome } from "../nara/base/outcome.ts";
 import type { Clock, Log } from "../nara/base/ports.ts";
@@ -9,7 +9,7 @@ import { openManners } from "../nara/identity/manners.ts";
 import { type Souvenir, souvenirSchema, souvenirs } from "../nara/services/user-data/album.ts";
 import { preferences } from "../nara/services/user-data/preferences.ts";
 import { splitKey, syncSetting } from "../nara/user-data/records.ts";
-import { createUserData, type UserData } from "../nara/user-data/user-data.ts";
+import { createUserData, devicePrefixOf, type UserData } from "../nara/user-data/user-data.ts";
 import type { NaraMaker } from "./hosted-nara.ts";
 import { parseSettings } from "./settings.ts";
 import { replacedSoulsKey, type SoulStore, settingsKey } from "./soul-store.ts";
@@ -40,6 +40,18 @@ export async function copyForRename(
     copiedOnRename.includes(splitKey(key)[0]),
   );
   return (await openUserData(deps, to)).merge(records);
+}
+
+/** A failure shows in the state of the storage. */
+export async function deleteUserData(
+  { storage, maker }: StoredUserDataDeps,
+  identity: Identity,
+): Promise<void> {
+  const prefix = devicePrefixOf((await maker).publicKeyOf(identity));
+  await storage
+    .list(prefix)
+    .then((entries) => storage.write(Array.from(entries, ([key]) => [key, undefined])))
+    .catch(() => {});
 }
 
 const oldAlbumKey = "souvenirs";

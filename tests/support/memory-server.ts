@@ -43,6 +43,7 @@ export function createMemoryServer(clock: Clock, options: MemoryServerOptions = 
     ownerOf: names.ownerOf,
     lookUp: unknown,
     villageOf: unknown,
+    erasures: { hasKey: () => false },
     takePats: async () => 0,
     ...options,
   });

@@ -4,7 +4,7 @@ import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNodeCrypto, createServerCrypto } from "../../src/adapters/crypto/server-crypto.ts";
 import { noMesh } from "../../src/adapters/no-mesh.ts";
 import type { Guide, MeshTransport } from "../../src/nara/base/mesh-transport.ts";
-import type { Crypto, Plaza } from "../../src/nara/base/ports.ts";
+import type { Crypto, ErasedNaras, Plaza } from "../../src/nara/base/ports.ts";
 import type { ServerApi } from "../../src/nara/base/server-api.ts";
 import type { CurrentTexts } from "../../src/nara/base/texts.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
@@ -48,6 +48,7 @@ export interface Network {
       readonly seed?: string;
       readonly plaza?: Plaza;
       readonly server?: ServerApi | undefined;
+      readonly erasures?: ErasedNaras;
       readonly meshIp?: string;
       readonly memory?: MemoryProfile;
       readonly transport?: TransportChoice;
@@ -125,6 +126,7 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
         onLog,
         deviceStore,
         server,
+        erasures,
         ...ways
       } = others;
       const plain = meshIp === undefined ? noMesh : mesh.join(meshIp);
@@ -139,6 +141,7 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
           clock: { ...clock, nowNs: () => clock.nowNs() + BigInt(clockSkewMs) * 1_000_000n },
           crypto,
           server,
+          ...(erasures && { erasures }),
           plaza: {
             ...plaza,
             connect: (attempt) => plaza.connect({ ...attempt, clientId: device }),

@@ -15,6 +15,7 @@ import type { VillageWish } from "../../tunnel/handshake.ts";
 import {
   answerChallenge,
   displacedReason,
+  erasedReason,
   firstVillage,
   noMeshReason,
   readWelcome,
@@ -77,6 +78,8 @@ export interface TunnelClient extends MeshTransport {
   lastEnd(): TunnelEnd;
   /** Whether the tunnel is closed because another device has opened one with the same key. */
   isDisplaced(): boolean;
+  /** Whether the server has erased this nara. Then the tunnel does not reconnect. */
+  isErased(): boolean;
   /** The server answers again, so a closed tunnel need not wait before it reconnects. */
   reconnectNow(): void;
   /** Closes the tunnel and does not reconnect. */
@@ -122,7 +125,7 @@ export function createTunnelClient(
         [trouble, lastEnd] = [reason, endOfCode[code] ?? "lost"];
         api.onClosed(reason === noMeshReason ? "unsupported" : "disconnected");
         changes.notify();
-        if (isStopped) return;
+        if (isStopped || reason === erasedReason) return;
         // Two browsers with the same soul close each other's tunnels. Longer pauses prevent that
         // this happens every second.
         if (clock.monotonicMs() - openedAtMs >= longestRetryMs) failures = 0;
@@ -148,6 +151,7 @@ export function createTunnelClient(
     address: () => address,
     trouble: () => trouble,
     isDisplaced: () => trouble === displacedReason,
+    isErased: () => trouble === erasedReason,
     lastEnd: () => lastEnd,
     onChange: changes.add,
     reconnectNow: () => {

@@ -106,6 +106,24 @@ export const devices = {
     },
     alsoReplaced: "Any naras you replaced on this device will be removed too.",
   },
+  erase: {
+    title: "Delete my nara",
+    everywhere: (name: string) =>
+      `This deletes ${name} from the server and this device, along with your friends list, letters, album and note. It will stop working on your other devices too.`,
+    onlyHere: (name: string) =>
+      `This deletes ${name} from this device, along with your friends list, letters, album and note. This site stores no copy, so other devices and backup files aren't affected.`,
+    final: "This can't be undone, not even with a backup, a passkey or a recovery link.",
+    others: "Friends keep the letters they've already received.",
+    confirm: "I understand that my nara will be gone for good",
+    button: (name: string) => `Delete ${name}`,
+    deleting: "Deleting…",
+  },
+  erased: {
+    title: (name: string) => `${name} has been deleted`,
+    explanation:
+      "This nara was deleted on another device or by whoever runs this site. It can't be used here again, even from a backup.",
+    remove: "Remove from this device",
+  },
   noNara: {
     reasons: {
       requested:
@@ -114,6 +132,7 @@ export const devices = {
         "Can't reach the server. If you had a nara in this browser, it'll be back as soon as the connection is.",
       "not-found":
         "You had a nara in this browser, but its backup couldn't be found. Try again later, or sign in another way.",
+      erased: "Your nara has been deleted.",
     },
     startAnew: "Start with a new nara",
   },
@@ -136,6 +155,7 @@ export const devices = {
     badLink: "This link is incomplete. Make sure you copied all of it.",
     notFound:
       "There's no online backup of this nara. Sync may have been turned off. Use another device or a backup file.",
+    erased: "This nara has been deleted and can't be recovered.",
     passkeyCancelled:
       "The passkey request was cancelled or didn't work. Try again, or use a recovery link.",
     passkeyUnsupported: "This passkey provider isn't supported. Use a recovery link instead.",

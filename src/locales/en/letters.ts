@@ -48,6 +48,7 @@ export const letters = {
     "no-mailbox": (name) => `It'll arrive when you and ${name} are both online.`,
     full: (name) => `Not sent yet: ${name}'s mailbox is full. Your nara will keep trying.`,
     rejected: (name) => `Not delivered: ${name} isn't accepting your letters.`,
+    erased: (name) => `Not delivered: ${name} has been deleted.`,
   } as Readonly<Record<DeliveryState, (name: string) => string>>,
 };
 

@@ -281,6 +281,9 @@ export const host = {
     `You've already replaced ${most} naras in the past day. Bring one back, or try again later.`,
   signOutOffline:
     "You need to be online to sign out. Try again later, or clear this site's data and cookies in your browser.",
+  eraseOffline: "Can't reach the server. Check your connection and try again.",
+  eraseQuota:
+    "The server can't delete any more naras today. Nothing was deleted. Try again tomorrow.",
   signOutFailed:
     "Couldn't remove your nara from this device. Clear this site's data in your browser.",
   badWrappedSoul: "Couldn't read the nara that the server sent. Reload the page and try again.",

@@ -67,6 +67,8 @@ export const friendship = {
     "no-mailbox": (name: string) =>
       `${name} has no mailbox on this server, so your mail will only arrive while you're both online.`,
     full: (name: string) => `${name}'s mailbox is full. Your mail will be sent when there's room.`,
+    erased: (name: string) =>
+      `${name} has been deleted and can't receive mail any more. You can still read your letters.`,
     refused: (name: string) =>
       `${name} isn't accepting your mail. To be friends again, one of you needs to send a new invitation.`,
   },

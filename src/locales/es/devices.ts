@@ -107,6 +107,25 @@ export const devices: typeof english.devices = {
     },
     alsoReplaced: "También se borrarán los naras que hayas reemplazado en este dispositivo.",
   },
+  erase: {
+    title: "Eliminar mi nara",
+    everywhere: (name) =>
+      `Se eliminará a ${name} del servidor y de este dispositivo, junto con tu lista de amigos, tus cartas, tu álbum y tu nota. También dejará de funcionar en tus otros dispositivos.`,
+    onlyHere: (name) =>
+      `Se eliminará a ${name} de este dispositivo, junto con tu lista de amigos, tus cartas, tu álbum y tu nota. Este sitio no guarda ninguna copia, así que no afecta a otros dispositivos ni a tus copias de seguridad.`,
+    final:
+      "No se puede deshacer, ni siquiera con una copia de seguridad, una llave de acceso o un enlace de recuperación.",
+    others: "Tus amigos conservarán las cartas que ya hayan recibido.",
+    confirm: "Entiendo que perderé a mi nara para siempre",
+    button: (name) => `Eliminar a ${name}`,
+    deleting: "Eliminando…",
+  },
+  erased: {
+    title: (name) => `Se ha eliminado a ${name}`,
+    explanation:
+      "Este nara se eliminó desde otro dispositivo, o lo eliminó quien administra este sitio. Ya no se puede usar aquí, ni siquiera con una copia de seguridad.",
+    remove: "Quitar de este dispositivo",
+  },
   noNara: {
     reasons: {
       requested:
@@ -115,6 +134,7 @@ export const devices: typeof english.devices = {
         "No se puede conectar con el servidor. Si tenías un nara en este navegador, volverá en cuanto haya conexión.",
       "not-found":
         "Tenías un nara en este navegador, pero no se encuentra su copia. Inténtalo más tarde o inicia sesión de otra forma.",
+      erased: "Tu nara se ha eliminado.",
     },
     startAnew: "Empezar con un nara nuevo",
   },
@@ -137,6 +157,7 @@ export const devices: typeof english.devices = {
     badLink: "El enlace está incompleto. Comprueba que lo copiaste entero.",
     notFound:
       "Este nara no tiene copia en línea. Puede que se haya desactivado la sincronización. Usa otro dispositivo o una copia de seguridad.",
+    erased: "Este nara se ha eliminado y no se puede recuperar.",
     passkeyCancelled:
       "No se pudo usar la llave de acceso. Vuelve a intentarlo o usa un enlace de recuperación.",
     passkeyUnsupported:

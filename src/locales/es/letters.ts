@@ -46,6 +46,7 @@ export const letters: typeof english.letters = {
     "no-mailbox": (name) => `Llegará cuando coincidas en línea con ${name}.`,
     full: (name) => `Aún sin enviar: ${name} tiene el buzón lleno. Tu nara seguirá intentándolo.`,
     rejected: (name) => `No entregada: ${name} no acepta tus cartas.`,
+    erased: (name) => `No entregada: se ha eliminado a ${name}.`,
   },
 };
 

@@ -257,6 +257,9 @@ export const host: typeof english.host = {
     `Ya has reemplazado ${most} naras en un día. Recupera alguno o inténtalo más tarde.`,
   signOutOffline:
     "Necesitas conexión para cerrar sesión. Inténtalo más tarde o borra los datos y las cookies de este sitio en el navegador.",
+  eraseOffline: "No se puede conectar con el servidor. Revisa tu conexión e inténtalo de nuevo.",
+  eraseQuota:
+    "El servidor no puede eliminar más naras hoy. No se ha eliminado nada. Inténtalo mañana.",
   signOutFailed:
     "No se pudo quitar a tu nara de este dispositivo. Borra los datos de este sitio en el navegador.",
   badWrappedSoul:

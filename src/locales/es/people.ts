@@ -65,6 +65,8 @@ export const friendship: typeof english.friendship = {
     "no-mailbox": (name) =>
       `${name} no tiene buzón en este servidor, así que tu correo solo le llegará si ambos están en línea.`,
     full: (name) => `El buzón de ${name} está lleno. Tu correo se enviará cuando haya sitio.`,
+    erased: (name) =>
+      `Se ha eliminado a ${name} y ya no puede recibir correo. Puedes seguir leyendo las cartas.`,
     refused: (name) =>
       `${name} no acepta tu correo. Para volver a ser amigos, hace falta una invitación nueva.`,
   },

@@ -128,6 +128,13 @@ export interface LogLine {
 
 export type Log = (line: LogLine) => void;
 
+/** The naras that a server has erased. Its residents forget them, and learn nothing about them from gossip. */
+export interface ErasedNaras {
+  has(name: string, publicKey?: string): boolean;
+  /** Calls the listener when there are new ones. */
+  onChange(listener: () => void): Cancel;
+}
+
 export interface Ports {
   readonly clock: Clock;
   readonly random: Random;
@@ -140,4 +147,6 @@ export interface Ports {
   readonly log: Log;
   /** Absent if the nara is alone in its process. */
   readonly sharing?: Sharing;
+  /** Only for the residents of a server. */
+  readonly erasures?: ErasedNaras;
 }

@@ -54,8 +54,9 @@ export type Notice = (typeof notices)[number];
  * | full | the mailbox, the server or the sender's quota has no capacity now |
  * | no-mailbox | the recipient has no mailbox on this server |
  * | rejected | the recipient accepts no mail from this sender |
+ * | erased | the recipient has been erased |
  */
-export const sendResults = ["sent", "full", "no-mailbox", "rejected"] as const;
+export const sendResults = ["sent", "full", "no-mailbox", "rejected", "erased"] as const;
 export type SendResult = (typeof sendResults)[number];
 
 const pushEndpoint = text(2048);
@@ -153,6 +154,12 @@ export const apiMethods = {
     params: v.object({ id: sha256, wrappedSoul: v.nullable(base64(maxWrappedSoulBytes)) }),
     result: empty,
   },
+
+  /**
+   * Erases the caller (docs/explanation/erasure.md). The relay then closes its tunnel with `erasedReason`,
+   * which may overtake the response.
+   */
+  "nara.erase": { params: empty, result: empty },
 
   /** Removes subscriptions, then adds or renews one. The quiet hours apply to all devices. */
   "push.update": {

@@ -183,6 +183,12 @@ export const targetOf = (event: SyncEvent): string => kindOf(event).target(event
 export const mentionsOf = (event: SyncEvent): readonly string[] =>
   kindOf(event).mentions(event.payload);
 
+/** The same, and its author. */
+export const namesIn = (event: SyncEvent): readonly string[] => [
+  event.emitter,
+  ...mentionsOf(event),
+];
+
 /** How important the event is for the ledger; 0 is the most important (§5). */
 export const priorityOf = (event: SyncEvent): Priority => kindOf(event).priority(event.payload);
 

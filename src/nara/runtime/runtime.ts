@@ -8,8 +8,9 @@ import { createBoundedSet } from "../base/bounded-set.ts";
 import type { DeviceStore } from "../base/device-store.ts";
 import { createDropCounters, type DropCounters, type DropReason } from "../base/drops.ts";
 import { maxFrameBytes } from "../base/limits.ts";
+import { createListeners } from "../base/listeners.ts";
 import { accept, type Outcome } from "../base/outcome.ts";
-import type { KeyPair, PlazaFrame, Ports } from "../base/ports.ts";
+import type { Cancel, KeyPair, PlazaFrame, Ports } from "../base/ports.ts";
 import { createRateLimit } from "../base/rate-limit.ts";
 import { noServer } from "../base/server-api.ts";
 import { noSharing } from "../base/sharing.ts";
@@ -17,7 +18,7 @@ import { alwaysEnglish, type CurrentTexts } from "../base/texts.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
-import type { SyncEvent } from "../events/sync-event.ts";
+import { namesIn, type SyncEvent } from "../events/sync-event.ts";
 import type { Vault } from "../identity/seal.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
 import { provenOnlineMs } from "../life/fold.ts";
@@ -149,10 +150,14 @@ export interface RuntimeParts {
 
 export function createRuntime(parts: RuntimeParts): Runtime {
   const { ports, me, keyPair, texts = alwaysEnglish } = parts;
-  const { clock, random, sharing = noSharing } = ports;
+  const { clock, random, sharing = noSharing, erasures } = ports;
   const guides = ports.mesh.guides ?? (() => []);
   const tierOf: TierOf = (name) => trust.tierOf(name);
-  const keyring = createKeyring(me, clock.monotonicMs, { onConflict: parts.onConflict, tierOf });
+  const keyring = createKeyring(me, clock.monotonicMs, {
+    onConflict: parts.onConflict,
+    tierOf,
+    erasures,
+  });
   const ledger = createLedger({
     capacity: parts.capacity,
     isKnown: (name) => keyring.keyOf(name) !== undefined,
@@ -217,6 +222,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     gate,
     ledger,
     sharing,
+    erasures,
     me: me.name,
     keyring,
     tierOf,
@@ -244,6 +250,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
   ]);
   const plazaFilters = [...registry.filters, peerTopic(me.name)];
   const openListeners: (() => void)[] = [];
+  const erasureListeners = createListeners<string>();
   let hasStarted = false;
   let hasStopped = false;
   let isPlazaEnabled = true;
@@ -441,6 +448,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     after,
     every,
     onPlazaOpen: (listener) => void openListeners.push(listener),
+    onErased: (listener) => void erasureListeners.add(listener),
     plazaIsOpen: () => connection.state().state === "open",
     countDrop: drops.count,
     contact(name) {
@@ -455,6 +463,18 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     addNote: () => {},
     ...parts.surroundings,
   });
+
+  const forgetErased = (): void => {
+    const known = new Set([...keyring.names(), ...ledger.events().flatMap(namesIn)]);
+    const names = [...known].filter((name) => erasures?.has(name, keyring.keyOf(name)));
+    ledger.removeNaras(names);
+    for (const name of names) {
+      keyring.forget(name);
+      ignoredTeases.forget(name);
+      erasureListeners.notify(name);
+    }
+  };
+  let stopForgetting: Cancel | undefined;
 
   const services = createServiceHost({
     services: parts.services,
@@ -485,6 +505,9 @@ export function createRuntime(parts: RuntimeParts): Runtime {
       () => parts.isReadOnly?.() === true,
     ),
     async start() {
+      // The backup that it has restored may be older than an erasure.
+      if (erasures !== undefined) forgetErased();
+      stopForgetting = erasures?.onChange(forgetErased);
       const outcome = await services.start();
       hasStarted = outcome.ok;
       if (outcome.ok && !hasStopped) {
@@ -494,6 +517,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     },
     async stop() {
       hasStopped = true;
+      stopForgetting?.();
       await services.stop();
       calls.cancelAll();
       await connection.stop();

@@ -202,6 +202,8 @@ export interface ServiceContext extends Pick<Vault, "seal" | "open">, Surroundin
    * done.
    */
   onPlazaOpen(listener: () => void): void;
+  /** Only for residents: their server has erased this nara. Its key, life and events are forgotten already. */
+  onErased(listener: (name: string) => void): void;
   plazaIsOpen(): boolean;
   /** Counts messages or events that the service has refused: one, if `count` is missing. */
   countDrop(reason: DropReason, count?: number): void;

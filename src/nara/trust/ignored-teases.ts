@@ -4,7 +4,7 @@
  * wants to know who teased it, and whom it teased.
  */
 import { setNewest } from "../base/bounded-map.ts";
-import type { SyncEvent } from "../events/sync-event.ts";
+import { namesIn, type SyncEvent } from "../events/sync-event.ts";
 
 export interface IgnoredTeases {
   /** Whether the event is a tease of or by this nara. */
@@ -12,6 +12,8 @@ export interface IgnoredTeases {
   /** @param event proven, and wanted */
   add(event: SyncEvent): void;
   get(id: string): SyncEvent | undefined;
+  /** Forgets the teases of and by this nara. */
+  forget(name: string): void;
   /** In the order in which they arrived. */
   all(): readonly SyncEvent[];
 }
@@ -33,6 +35,9 @@ export function createIgnoredTeases(
       onAdd(event);
     },
     get: (id) => teases.get(id),
+    forget(name) {
+      for (const [id, tease] of teases) if (namesIn(tease).includes(name)) teases.delete(id);
+    },
     all: () => [...teases.values()],
   };
 }

@@ -8,11 +8,11 @@
 import type { DropReason, Refusal } from "../base/drops.ts";
 import { maxBatchEvents } from "../base/limits.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
-import type { Clock } from "../base/ports.ts";
+import type { Clock, ErasedNaras } from "../base/ports.ts";
 import type { Sharing } from "../base/sharing.ts";
 import { noSharing } from "../base/sharing.ts";
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
-import { bringsKey, kindOf, mentionsOf, type SyncEvent } from "../events/sync-event.ts";
+import { bringsKey, kindOf, mentionsOf, namesIn, type SyncEvent } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
 import type { AddOptions, AddRefusal, Ledger } from "../ledger/ledger-types.ts";
 import type { EventGate } from "./gate.ts";
@@ -26,6 +26,7 @@ export interface IntakeParts {
   readonly gate: EventGate;
   readonly ledger: Ledger;
   readonly sharing?: Sharing;
+  readonly erasures?: Pick<ErasedNaras, "has"> | undefined;
   /** The name of this nara. */
   readonly me: string;
   readonly keyring: Pick<Keyring, "keyOf" | "claimId" | "confirm" | "pin" | "pinIntroduced">;
@@ -104,6 +105,7 @@ export function createIntake(parts: IntakeParts): Intake {
     ignoredTeases,
     clock,
     countDrop,
+    erasures,
     sharing = noSharing,
   } = parts;
   const limiter = createSubjectLimiter(observationLimits);
@@ -114,7 +116,11 @@ export function createIntake(parts: IntakeParts): Intake {
     kind === "observation" &&
     ledger.reportersOf(id).every((name) => name !== emitter && !isTrusted(name));
 
+  const isAboutErased = (event: SyncEvent): boolean =>
+    erasures !== undefined && namesIn(event).some((name) => erasures.has(name));
+
   const whyNotWanted: Intake["whyNotWanted"] = (event) => {
+    if (isAboutErased(event)) return "unknown_subject";
     if (ledger.trustOf(event.id)?.proof === "proven" && !mayReplaceReport(event))
       return "duplicate";
     if (ignoredTeases?.get(event.id) !== undefined) return "duplicate";
@@ -192,6 +198,8 @@ export function createIntake(parts: IntakeParts): Intake {
     senderKey?: string,
   ): DropReason | undefined => {
     if ("reason" in judged) return judged.reason;
+    // The nara may have been erased while the signature was verified.
+    if (isAboutErased(judged.event)) return "unknown_subject";
     // The ledger stores only the name of a voucher, which may have got another key by now.
     if (judged.proof === "vouched" && senderKey !== keyring.keyOf(judged.voucher))
       return "key_conflict";

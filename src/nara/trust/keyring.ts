@@ -10,6 +10,7 @@
 import type { DropReason } from "../base/drops.ts";
 import { createFairStore } from "../base/fair-store.ts";
 import { createListeners } from "../base/listeners.ts";
+import type { ErasedNaras } from "../base/ports.ts";
 import { isTrustedTier, type TierOf, type TrustTier } from "../base/tiers.ts";
 
 export interface KeyConflict {
@@ -82,6 +83,7 @@ export interface Keyring {
   onKeyForgotten(listener: (name: string) => void): void;
   conflictsOf(name: string): number;
   forget(name: string): void;
+  names(): readonly string[];
   readonly size: number;
 }
 
@@ -108,6 +110,8 @@ interface KeyringOptions {
   readonly onConflict?: ((conflict: KeyConflict) => void) | undefined;
   /** Default: all naras are new. */
   readonly tierOf?: TierOf;
+  /** These naras are never pinned. */
+  readonly erasures?: Pick<ErasedNaras, "has"> | undefined;
 }
 
 /**
@@ -117,7 +121,7 @@ interface KeyringOptions {
 export function createKeyring(
   self: { readonly name: string; readonly id: string; readonly publicKey: string },
   nowMs: () => number,
-  { onConflict, tierOf = () => "new" }: KeyringOptions = {},
+  { onConflict, tierOf = () => "new", erasures }: KeyringOptions = {},
 ): Keyring {
   const nameOfId = new Map<string, string>();
   const pinListeners = createListeners<IdOwner>();
@@ -157,6 +161,7 @@ export function createKeyring(
     byName.get(name)?.publicKey === publicKey;
 
   const judge = (name: string, id: string, publicKey: string, nameIsSigned = true): PinVerdict => {
+    if (erasures?.has(name, publicKey)) return "key_conflict";
     const current = byName.get(name);
     const isSameKey = current?.publicKey === publicKey;
     if (current?.isNameProven === true && !isSameKey) return "key_conflict";
@@ -262,7 +267,8 @@ export function createKeyring(
       return verdict;
     },
     pinFromServer({ name, publicKey }) {
-      if (name !== self.name) giveKey(name, publicKey).isNameProven = true;
+      if (name !== self.name && !erasures?.has(name, publicKey))
+        giveKey(name, publicKey).isNameProven = true;
     },
     confirm,
     onKeyPinned: pinListeners.add,
@@ -270,6 +276,7 @@ export function createKeyring(
     isProven: (name) => byName.get(name)?.isNameProven === true,
     conflictsOf: (name) => byName.get(name)?.conflicts ?? 0,
     forget,
+    names: () => Array.from(byName.entries(), ([name]) => name),
     get size() {
       return byName.size;
     },

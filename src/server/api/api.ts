@@ -6,9 +6,10 @@ import type { Clock } from "../../nara/base/ports.ts";
 import { type ApiError, type ApiMethod, apiMethods } from "../../nara/base/server-api.ts";
 import type { Metrics } from "../base/metrics.ts";
 import type { Bus } from "../cluster/bus.ts";
+import { writeTombstones } from "../erasure/tombstones.ts";
 import type { Store } from "../store/store.ts";
 import { createDirectoryHandlers, type DirectoryDeps } from "./directory.ts";
-import type { ApiCaller, ApiHandlers } from "./handler.ts";
+import { type ApiCaller, type ApiHandlers, responseTo } from "./handler.ts";
 import { createMailHandlers, type MailDeps } from "./mail.ts";
 import { createMailNotifications, type MailNotifications } from "./mail-notifications.ts";
 import { createRecoveryHandlers, recoveryTable } from "./recovery.ts";
@@ -17,7 +18,7 @@ import { createSyncHandlers, renewSegments, segmentTables } from "./sync.ts";
 
 export interface ApiDeps
   extends DirectoryDeps,
-    Pick<MailDeps, "notify" | "refusesFriendRequests">,
+    Pick<MailDeps, "notify" | "erasures" | "refusesFriendRequests">,
     Pick<RegistrarDeps, "villageOf"> {
   readonly store: Store;
   readonly bus: Bus;
@@ -47,6 +48,10 @@ export function createApi(deps: ApiDeps): Api {
     ...(isSyncEnabled && createSyncHandlers({ ...deps, register })),
     ...(isSyncEnabled && createRecoveryHandlers(deps)),
     "pats.take": async (_params, { key }) => accept(await deps.takePats(key)),
+    async "nara.erase"(_params, { name, key, quota }) {
+      const erase = () => writeTombstones(deps, { name, publicKey: key });
+      return responseTo(await quota.write("erasures", { entries: 2, bytes: 0 }, erase));
+    },
     ...deps.pushHandlers,
   };
   if (!isSyncEnabled) void deleteSyncedData(store);

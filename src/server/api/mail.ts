@@ -20,6 +20,7 @@ import type {
 } from "../../nara/base/server-api.ts";
 import { apiLimits } from "../../nara/base/server-api.ts";
 import { limits } from "../base/limits.ts";
+import type { NaraSet } from "../erasure/tombstones.ts";
 import { dayOf, growthOf } from "../store/daily-quota.ts";
 import { createKeyQueues } from "../store/key-queues.ts";
 import type { Store, WriteResult } from "../store/store.ts";
@@ -48,6 +49,7 @@ export interface MailDeps extends Pick<DirectoryDeps, "ownerOf"> {
   readonly notifications: Pick<MailNotifications, "send">;
   readonly register: Register;
   readonly refusesFriendRequests?: boolean | undefined;
+  readonly erasures: Pick<NaraSet, "hasKey">;
   /** Called for new mail while its recipient is away. It must not reject. */
   readonly notify?: ((mail: UnseenMail) => Promise<unknown>) | undefined;
 }
@@ -170,6 +172,10 @@ export function createMailHandlers(
       for (const mail of params.mails) {
         const stored = await mailboxes.get(mail.to);
         if (!caller.mayRequest(costOf(stored))) break;
+        if (deps.erasures.hasKey(mail.to)) {
+          results.push("erased");
+          continue;
+        }
         const mailbox = decodeJson(mailboxSchema, stored);
         const result = mailbox && (await inOrder(mail.to, () => storeMail(caller, mail, mailbox)));
         if (result === "failed") break;

@@ -3,6 +3,8 @@
 import * as v from "valibot";
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
+import { fromUtf8 } from "../../nara/codec/utf8.ts";
+import { erasedMarker } from "../../shared/erasure.ts";
 import { growthOf } from "../store/daily-quota.ts";
 import type { Store } from "../store/store.ts";
 import { decodeJson, encodeJson } from "../store/stored-json.ts";
@@ -21,6 +23,10 @@ export const recoveryTable = (store: Store) => store.table(tables.recovery);
 /** Returns base64, or undefined if there is no such entry. */
 export const readWrappedSoul = async (store: Store, id: string): Promise<string | undefined> =>
   decodeJson(entrySchema, await recoveryTable(store).get(id))?.wrappedSoul;
+
+/** Whether the entry belonged to a nara that has been erased. */
+export const isErasedEntry = async (store: Store, id: string): Promise<boolean> =>
+  fromUtf8((await recoveryTable(store).get(id)) ?? new Uint8Array()) === erasedMarker;
 
 export function createRecoveryHandlers({
   store,

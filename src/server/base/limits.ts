@@ -54,6 +54,8 @@ export const limits = {
     pushSubscriptions: { entries: 300, bytes: mb },
     /** Wrapped souls. */
     recovery: { entries: 600, bytes: mb },
+    /** Tombstones. Each erased nara leaves two. */
+    erasures: { entries: 300, bytes: mb },
   },
   /** The server API. */
   api: {
@@ -100,6 +102,8 @@ export const limits = {
     leastMemoryBytes: mb,
     /** Bytes that wait for a slow disk in each table, or for the bus in each direction. */
     backlogBytes: 48 * mb,
+    /** A server that has missed the message about an erasure finds its tombstones after this time. */
+    tombstoneReloadMs: 5 * minuteMs,
     /** Bytes of each table on a server without a data folder. Further writes fail. */
     memoryTableBytes: 256 * mb,
     /** Pictures of naras in memory, with up to 400 KB each. As many may wait to be drawn. */
@@ -219,6 +223,8 @@ export const limits = {
     reserveSegments: { keptMs: userDataMs, maxEntries: 50_000 },
     /** Souls that are wrapped with recovery keys. */
     recovery: { keptMs: userDataMs, maxEntries: 300_000 },
+    /** Tombstones: hashes of the names and keys of erased naras. */
+    erasures: { keptMs: userDataMs, maxEntries: 150_000 },
     /** The looks of naras that residents have met, for embeds and pictures. */
     metLooks: { keptMs: 90 * dayMs, maxEntries: 50_000 },
     /** The same for naras that a website has asked for. */

@@ -18,6 +18,7 @@ import { createTokenBucket, type TokenBucket } from "../base/token-bucket.ts";
 import { type Blocklist, blockedText } from "../entry/blocklist.ts";
 import { type Connection, closeCode } from "../entry/connection.ts";
 import { overLimit } from "../entry/source.ts";
+import type { NaraSet } from "../erasure/tombstones.ts";
 import type { Store } from "../store/store.ts";
 import { createBroker } from "./broker.ts";
 import { startClientSession } from "./client-session.ts";
@@ -46,6 +47,7 @@ export interface ServerPlaza extends Plaza {
 export interface PlazaParts extends ServerContext {
   readonly store: Store;
   readonly blocklist: Blocklist;
+  readonly erasures: NaraSet;
 }
 
 /** What a client has said about itself. */
@@ -77,10 +79,15 @@ export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Upli
     publish: (one) => publish("", chauTopic, one, 0),
   });
 
+  /** Nobody may speak under the name or key of an erased nara. Only keys end in the padding of base64. */
+  const isErased = (sender: string): boolean =>
+    sender.endsWith("=") ? parts.erasures.hasKey(sender) : parts.erasures.hasName(sender);
+
   uplink?.onFrame(({ topic, payload, retained }) => {
     if (retained || payload.length > limits.connection.packetBytes) return;
-    if (topic === keptChauTopic) void chaus.cancelByLater(fromUtf8(payload), () => true);
-    else if (!blocklist.hasNara(...sendersOf(payload))) broker.publish(topic, payload);
+    if (topic === keptChauTopic) return void chaus.cancelByLater(fromUtf8(payload), () => true);
+    const senders = sendersOf(payload);
+    if (!blocklist.hasNara(...senders) && !senders.some(isErased)) broker.publish(topic, payload);
   });
   uplink?.onLost((reason) => {
     for (const member of broker.members()) member.close(closeCode.restart, reason);
@@ -141,6 +148,7 @@ export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Upli
         if (!source.mayPublish(weight)) return;
         const senders = sendersOf(payload);
         if (blocklist.hasNara(...senders)) return connection.close(closeCode.policy, blockedText);
+        if (senders.some(isErased)) return metrics.refuse("a message of an erased nara");
         if (senders.length > 1 && payload.length <= maxIntroductionBytes) client.senders = senders;
         if (stopsGoNaras(topic, payload)) drop("a message that stops Go naras");
         else if (!mayRequestEvents(topic)) drop("too many requests for events");

@@ -27,6 +27,7 @@ function createServers() {
         log() {},
         warn() {},
         metrics: createMetrics(),
+        erasures: { hasName: () => false, hasKey: () => false },
         blocklist: watchBlocklist(undefined, () => {}),
       },
       census: createCensus(clock, bus),

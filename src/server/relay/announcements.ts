@@ -6,7 +6,7 @@
  */
 import { LRUCache } from "lru-cache";
 import type { MeshHint } from "../../nara/base/mesh-transport.ts";
-import type { Plaza, PlazaFrame } from "../../nara/base/ports.ts";
+import type { ErasedNaras, Plaza, PlazaFrame } from "../../nara/base/ports.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { heyThereTopic } from "../../nara/events/hey-there.ts";
 import { createPlazaConnection } from "../../nara/runtime/plaza-connection.ts";
@@ -27,6 +27,7 @@ export interface Announcements {
   firstNamed(name: string): MeshHint | undefined;
   /** Those with an address. Those that have answered come first. In both groups, the latest come first. */
   all(): Iterable<MeshHint>;
+  forget(erased: ErasedNaras): void;
   count(): number;
   isConnected(): boolean;
   stop(): Promise<void>;
@@ -110,6 +111,15 @@ export function watchAnnouncements(
     *all() {
       for (const room of [answered, heard])
         for (const one of room.values()) if (one.meshIp !== "") yield one;
+    },
+    forget(erased) {
+      for (const cache of [answered, heard]) {
+        for (const announcement of [...cache.values()]) {
+          if (!erased.has(announcement.name, announcement.publicKey)) continue;
+          cache.delete(idOf(announcement));
+          unindex(announcement);
+        }
+      }
     },
     count: () => heard.size + answered.size,
     isConnected: () => connection.state().state === "open",

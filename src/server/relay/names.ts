@@ -8,7 +8,7 @@ import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { readRegistration } from "../api/registrations.ts";
-import { limits } from "../base/limits.ts";
+import { dayMs, limits } from "../base/limits.ts";
 import type { NaraKey } from "../plaza/introductions.ts";
 import { type DailyQuota, dayOf, growthOf } from "../store/daily-quota.ts";
 import type { Store } from "../store/store.ts";
@@ -38,7 +38,11 @@ export interface NameOwnersParts {
 export function createNameOwners(parts: NameOwnersParts): NameOwners {
   const { store, clock, presentKeyOf, metKeyOf } = parts;
   const table = store.table(tables.names);
-  const writtenOnDay = new LRUCache<string, number>({ max: limits.server.remembered });
+  const writtenOnDay = new LRUCache<string, number>({
+    max: limits.server.remembered,
+    ttl: dayMs,
+    ttlAutopurge: true,
+  });
   const today = (): number => dayOf(msOf(clock.nowNs()));
 
   const storedKeyOf = async (name: string): Promise<string | undefined> => {

@@ -5,10 +5,10 @@
  */
 
 import { randomUUID } from "node:crypto";
-import { createBoundedSet } from "../../nara/base/bounded-set.ts";
+import { LRUCache } from "lru-cache";
 import type { MeshHint } from "../../nara/base/mesh-transport.ts";
 import { refuse } from "../../nara/base/outcome.ts";
-import type { Clock } from "../../nara/base/ports.ts";
+import type { Clock, ErasedNaras } from "../../nara/base/ports.ts";
 import { waitAtMost } from "../../nara/base/wait-at-most.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { displacedReason } from "../../tunnel/handshake.ts";
@@ -50,6 +50,7 @@ export interface PresentNaras {
   find(village: number, name: string): Promise<MeshHint | undefined>;
   /** Whether the nara has come to another relay since this one has started. It may have left again. */
   hasComeElsewhere(name: string): boolean;
+  forget(erased: ErasedNaras): void;
   /** Welcomes the nara, or dismisses it. Its name must be claimed already. */
   add(nara: ArrivingNara): Promise<void>;
 }
@@ -73,7 +74,7 @@ export function createPresentNaras(parts: PresentNarasParts): PresentNaras {
   const { clock, bus } = parts;
   const relayId = randomUUID();
   const byName = new Map<string, PresentNara>();
-  const elsewhere = createBoundedSet(limits.server.remembered);
+  const elsewhere = new LRUCache<string, true>({ max: limits.server.remembered });
   /** The naras with one name arrive one after the other. */
   const arrivals = new Map<string, Promise<unknown>>();
 
@@ -85,7 +86,7 @@ export function createPresentNaras(parts: PresentNarasParts): PresentNaras {
   bus.subscribe(arrivalSubject, (message) => {
     const [relay, village, publicKey = "", name = ""] = fromUtf8(message).split(" ");
     if (relay === relayId) return undefined;
-    elsewhere.add(name);
+    elsewhere.set(name, true);
     dismissEarlier({ name, publicKey }, Number(village));
     return undefined;
   });
@@ -135,6 +136,9 @@ export function createPresentNaras(parts: PresentNarasParts): PresentNaras {
   return {
     byName,
     hasComeElsewhere: (name) => elsewhere.has(name),
+    forget(erased) {
+      for (const name of [...elsewhere.keys()]) if (erased.has(name)) elsewhere.delete(name);
+    },
     async find(village, name) {
       const here = byName.get(name);
       if (here?.village === village) return here;

@@ -17,6 +17,7 @@ import { type Blocklist, blockedText } from "../entry/blocklist.ts";
 import { type Connection, closeCode } from "../entry/connection.ts";
 import type { RequestRules } from "../entry/request-rules.ts";
 import type { Sources } from "../entry/sources.ts";
+import type { Erasures } from "../erasure/erasures.ts";
 import type { Homes } from "../plaza/homes.ts";
 import type { Villages } from "../plaza/villages.ts";
 import type { Store } from "../store/store.ts";
@@ -49,6 +50,7 @@ export interface RelayParts extends ServerContext {
   readonly sources: Sources;
   readonly rules: RequestRules;
   readonly blocklist: Blocklist;
+  readonly erasures: Erasures;
   readonly store: Store;
   readonly bus: Bus;
   readonly villages: Pick<Villages, "first" | "plazaOf">;
@@ -130,6 +132,10 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
   blocklist.onChange(() => {
     for (const { name, publicKey, dismiss } of visitors())
       if (blocklist.hasNara(name, publicKey)) dismiss(closeCode.policy, blockedText);
+  });
+  parts.erasures.onChange(() => {
+    announced.forget(parts.erasures);
+    present.forget(parts.erasures);
   });
   // A nara may stay connected for longer than these entries last.
   const renewal = setInterval(() => {

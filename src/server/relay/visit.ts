@@ -7,13 +7,14 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { queryValue } from "../../nara/mesh/wire/target.ts";
 import { readApiSequence } from "../../tunnel/api-channel.ts";
 import { directoryPath, directoryText, relayAuthority } from "../../tunnel/directory.ts";
-import { addressKeptMs, firstVillage } from "../../tunnel/handshake.ts";
+import { addressKeptMs, erasedReason, firstVillage } from "../../tunnel/handshake.ts";
 import { keptChauPath } from "../../tunnel/kept-chau.ts";
 import type { Api } from "../api/api.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { type Blocklist, blockedText } from "../entry/blocklist.ts";
 import { type Connection, closeCode } from "../entry/connection.ts";
+import type { Erasures } from "../erasure/erasures.ts";
 import type { Homes } from "../plaza/homes.ts";
 import { maxIntroductionBytes } from "../plaza/introductions.ts";
 import type { KeptChaus } from "../plaza/kept-chaus.ts";
@@ -30,6 +31,7 @@ import { openTunnel, proveKey } from "./tunnels.ts";
 export interface TunnelVisitParts extends ServerContext {
   readonly api: Api;
   readonly blocklist: Blocklist;
+  readonly erasures: Erasures;
   readonly names: NameOwners;
   readonly homes: Homes;
   /** Counts a nara as a daily active user. */
@@ -57,6 +59,13 @@ export async function visit(
   const nara = await proveKey(parts, connection, host);
   if (nara === undefined) return;
   const { name, publicKey } = nara;
+  const closeIfErased = (): void => {
+    if (parts.erasures.hasKey(publicKey)) connection.close(closeCode.policy, erasedReason);
+    else if (parts.erasures.hasName(name)) connection.close(...nameOfAnotherKey(name));
+  };
+  connection.onClose(parts.erasures.onChange(closeIfErased));
+  closeIfErased();
+  if (!connection.isOpen()) return;
   if (parts.blocklist.hasNara(name, publicKey))
     return connection.close(closeCode.policy, blockedText);
   const claim = await parts.names.claim(nara, connection.source.quota);
@@ -130,6 +139,7 @@ async function stay(
       connection.onClose((reason) => {
         leave();
         newMail.cancel();
+        if (parts.erasures.has(name, nara.publicKey)) return;
         parts.names.renew(nara, source.quota);
         log({ level: "info", service: "mesh", text: `${name}'s tunnel ended. ${reason}` });
         // Its last request may wait for its turn, and may withdraw the chau.

@@ -93,7 +93,9 @@ export function openBackup(parts: BackupParts): ResidentsBackup {
   const eventList = createChunkedList<SyncEvent>({
     ...{ table, clock, prefix: `${prefix}/events` },
     timeOf: ({ tsNs }) => msOf(tsNs),
-    versionOf: ({ id }) => id,
+    // The id of a checkpoint does not cover its votes.
+    versionOf: (event) =>
+      event.kind === "checkpoint" ? `${event.id} ${event.payload.voter_ids}` : event.id,
     encode: encodeSyncEvent,
     decode: (line) => valueIn(decodeSyncEvent(line)),
   });
@@ -150,7 +152,9 @@ export function openBackup(parts: BackupParts): ResidentsBackup {
         if (!byId.has(event.id) && runtime.ledger.mayShare(event)) byId.set(event.id, event);
       await clock.yieldToEventLoop();
     }
-    return [...byId.values()];
+    const isKnown = (id: string): boolean =>
+      residents.some(({ runtime }) => runtime.keyring.ownersOfId(id).length > 0);
+    return [...byId.values()].map((event) => withKnownVotes(event, isKnown));
   };
 
   /** A resident knows its own life best: one that joined later may not have its hey_there yet. */
@@ -193,6 +197,19 @@ export function openBackup(parts: BackupParts): ResidentsBackup {
       isAbandoned = true;
     },
   };
+}
+
+/** A vote contains the id of its voter, which must not outlive an erased or forgotten nara. Nobody could verify it either. */
+function withKnownVotes(event: SyncEvent, isKnown: (id: string) => boolean): SyncEvent {
+  if (event.kind !== "checkpoint") return event;
+  const { voter_ids: ids, signatures } = event.payload;
+  if (!ids || !signatures || ids.every(isKnown)) return event;
+  const payload = {
+    ...event.payload,
+    voter_ids: ids.filter(isKnown),
+    signatures: signatures.filter((_, index) => isKnown(ids[index] ?? "")),
+  };
+  return { ...event, payload };
 }
 
 const encodeSummary = (entry: Acquaintance): string => encodeGo(acquaintanceType, entry);

@@ -134,7 +134,11 @@ function askResidents(
 
 function openKeptLooks(table: Table) {
   /** What this process has stored today. Unchanged looks are stored again after that, so that they do not expire. */
-  const written = new LRUCache<string, string>({ max: limits.server.remembered, ttl: 86_400_000 });
+  const written = new LRUCache<string, string>({
+    max: limits.server.remembered,
+    ttl: 86_400_000,
+    ttlAutopurge: true,
+  });
   /** Without the buzz, which changes all the time. */
   const textOf = (nara: EmbeddedNara): string => JSON.stringify({ ...looksOf(nara), buzz: 0 });
   return {

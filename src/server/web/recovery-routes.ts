@@ -9,6 +9,8 @@
  * | `POST /recovery/cookie/PORT` | the key and its wrapped soul as JSON; 204 without a cookie, 410 without a soul |
  * | `DELETE /recovery/cookie/PORT` | 204, and deletes the cookie |
  *
+ * The body of a 410 is `erased` if the nara has been erased.
+ *
  * Cookies are not isolated by port (RFC 6265 §8.5), so the path contains the port of the page. Reading
  * uses POST because browsers then always send `Origin`, which request-rules.ts checks against CSRF.
  */
@@ -17,7 +19,8 @@ import { getCookie, setCookie } from "hono/cookie";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { recoveryCookiePath } from "../../shared/addresses.ts";
-import { readWrappedSoul } from "../api/recovery.ts";
+import { erasedMarker } from "../../shared/erasure.ts";
+import { isErasedEntry, readWrappedSoul } from "../api/recovery.ts";
 import { limits } from "../base/limits.ts";
 import type { Store } from "../store/store.ts";
 import { scriptsOnly, type WebRoutes } from "./web-routes.ts";
@@ -29,11 +32,14 @@ const keyPattern = /^[0-9a-f]{64}$/;
 
 export function createRecoveryRoutes(store: Store): WebRoutes {
   const routes: WebRoutes = new Hono();
+  const gone = async ({ body }: Context, id: string): Promise<Response> =>
+    body((await isErasedEntry(store, id)) ? erasedMarker : "", 410);
   routes.use("/recovery/*", scriptsOnly);
-  routes.get("/recovery/souls/:id{[0-9a-f]{64}}", async ({ req, env, body }) => {
+  routes.get("/recovery/souls/:id{[0-9a-f]{64}}", async (context) => {
+    const { req, env, body } = context;
     if (!env.source.mayRequest(limits.cost.lookUp)) return body(null, 429);
     const wrappedSoul = await readWrappedSoul(store, req.param("id"));
-    return wrappedSoul === undefined ? body(null, 410) : body(wrappedSoul);
+    return wrappedSoul === undefined ? gone(context, req.param("id")) : body(wrappedSoul);
   });
 
   routes.use(cookieRoute, async (context, next) =>
@@ -51,7 +57,9 @@ export function createRecoveryRoutes(store: Store): WebRoutes {
     if (key === undefined || !keyPattern.test(key)) return context.body(null, 204);
     if (!context.env.source.mayRequest(limits.cost.lookUp)) return context.body(null, 429);
     const wrappedSoul = await readWrappedSoul(store, sha256Hex(key));
-    return wrappedSoul === undefined ? context.body(null, 410) : context.json({ key, wrappedSoul });
+    return wrappedSoul === undefined
+      ? gone(context, sha256Hex(key))
+      : context.json({ key, wrappedSoul });
   });
 }
 

@@ -17,6 +17,7 @@ import { loadLater } from "./load-later.tsx";
 import { Views } from "./views.tsx";
 
 const Elsewhere = loadLater((views) => views.Elsewhere);
+const Erased = loadLater((views) => views.Erased);
 const NoNara = loadLater((views) => views.NoNara);
 const SoulUnreadable = loadLater((views) => views.SoulUnreadable);
 const OnOtherDevice = loadLater((views) => views.OnOtherDevice);
@@ -70,6 +71,7 @@ const Screen = () => {
       <Match when={unreadable(client.host())}>
         {(found) => <SoulUnreadable stored={found().stored} why={found().why} />}
       </Match>
+      <Match when={erased(client.host())}>{(found) => <Erased name={found().name} />}</Match>
       <Match when={elsewhere(client.host())}>{(found) => <Elsewhere name={found().name} />}</Match>
       <Match when={onOtherDevice(client.host())}>
         {(found) => <OnOtherDevice name={found().name} isSyncOff={found().isSyncOff} />}
@@ -110,5 +112,6 @@ type HostStatus = ReturnType<ReturnType<typeof createNaraClient>["host"]>;
 const websiteOf = (host: HostStatus) => (host.status === "running" ? host.village : "");
 const noNara = (host: HostStatus) => (host.status === "no-nara" ? host : undefined);
 const unreadable = (host: HostStatus) => (host.status === "soul-unreadable" ? host : undefined);
+const erased = (host: HostStatus) => (host.status === "erased" ? host : undefined);
 const elsewhere = (host: HostStatus) => (host.status === "elsewhere" ? host : undefined);
 const onOtherDevice = (host: HostStatus) => (host.status === "on-other-device" ? host : undefined);

@@ -20,6 +20,7 @@ export { Event } from "../features/under-the-hood/event.tsx";
 export { Hood } from "../features/under-the-hood/hood.tsx";
 export {
   Elsewhere,
+  Erased,
   NoNara,
   OnOtherDevice,
   SoulUnreadable,

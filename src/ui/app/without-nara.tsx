@@ -11,8 +11,10 @@ import { Fold } from "../components/fields.tsx";
 import { isKeepAddress, isSignInAddress } from "../features/devices/sign-in-link.ts";
 import { UnsavedText } from "../features/notebook/unsaved-text.tsx";
 import { ImportSoul } from "../features/settings/backup.tsx";
+import { fetchReplacedNaras } from "../features/settings/fetch-replaced-naras.ts";
 import { SignIn } from "../features/settings/sign-in.tsx";
 import { SignOut } from "../features/settings/sign-out.tsx";
+import { ReplacedNaras } from "../features/settings/start-over.tsx";
 
 /** Shown in a browser without a nara if the user may have one already. */
 export const NoNara = (props: Pick<Extract<HostState, { status: "no-nara" }>, "reason">) => {
@@ -23,7 +25,7 @@ export const NoNara = (props: Pick<Extract<HostState, { status: "no-nara" }>, "r
     <main class="waking">
       <h1>{isKeepAddress() ? kept.title : "nara"}</h1>
       <div class="leaf">
-        <p role="status">{texts.reasons[props.reason]}</p>
+        <p role="status">{texts.reasons[history.state?.isErased ? "erased" : props.reason]}</p>
         <NewNara>{texts.startAnew}</NewNara>
         <Show when={!isKeepAddress()}>
           <h2>{signIn.title}</h2>
@@ -61,6 +63,35 @@ export const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff
         </Fold>
       </div>
       <UnsavedText />
+    </main>
+  );
+};
+
+/** Shown on the other devices of an erased nara, and after one of its backup files was restored. */
+export const Erased = (props: { readonly name: string }) => {
+  const { client } = usePage();
+  const { erased: texts, signOut } = useTexts("devices");
+  const answer = createAnswer();
+  const replaced = fetchReplacedNaras(client);
+  return (
+    <main class="waking">
+      <h1>{texts.title(shortName(props.name))}</h1>
+      <div class="leaf">
+        <p role="status">{texts.explanation}</p>
+        <ReplacedNaras />
+        <Show when={replaced()?.length}>
+          <p class="help">{signOut.alsoReplaced}</p>
+        </Show>
+        <button
+          type="button"
+          class="danger"
+          disabled={answer.busy()}
+          onClick={() => void answer.waitFor(client.ask("sign-out", {}))}
+        >
+          {texts.remove}
+        </button>
+        <Answer answer={answer} />
+      </div>
     </main>
   );
 };

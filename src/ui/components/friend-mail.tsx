@@ -13,7 +13,7 @@ export const MailTrouble = (props: { readonly friend: FriendView }) => {
     const { postOffice } = client.view.friends;
     const state = props.friend.lastSentState;
     if (state === "rejected") return "refused";
-    if (state === "no-mailbox" || state === "full") return state;
+    if (state === "no-mailbox" || state === "full" || state === "erased") return state;
     if (postOffice === "full") return "serverFull";
     return postOffice === "open" ? undefined : postOffice;
   };

@@ -19,7 +19,10 @@ const aliceKey = `cookie key of ${alice.name}`;
 
 /** Opens a page in a browser without a stored soul. `failure` is the outcome of every request. */
 async function open(
-  browser: { cookie?: string | undefined; failure?: number | "offline" | undefined } = {},
+  browser: {
+    cookie?: string | undefined;
+    failure?: number | "offline" | "erased" | undefined;
+  } = {},
 ) {
   const profile = createProfile();
   const cookie = createRecoveryCookie({
@@ -28,7 +31,8 @@ async function open(
     log: () => {},
     async request(method, body) {
       const { cookie: key, failure } = browser;
-      if (failure !== undefined)
+      if (failure === "erased" && method === "POST") return { status: 410, text: "erased" };
+      if (failure !== undefined && failure !== "erased")
         return failure === "offline" ? undefined : { status: failure, text: "<html>" };
       if (method !== "POST") browser.cookie = body;
       if (method !== "POST" || key === undefined) return { status: 204, text: "" };
@@ -50,7 +54,7 @@ async function open(
     });
     return host.pass(20);
   };
-  return { browser, host, page: await visit(host), enterSync };
+  return { browser, profile: { ...profile, cookie }, host, page: await visit(host), enterSync };
 }
 
 test.each(["offline", 200, 410, 429, 503] as const)(
@@ -115,4 +119,66 @@ test("signing out fails if the database cannot be cleared", async () => {
     refusal: expect.stringContaining("Couldn't remove"),
   });
   expect(stateOf(page)?.status).toBe("running");
+});
+
+test("erasing deletes the cookie and all data of the device", async () => {
+  const { browser, host, page } = await open({ cookie: aliceKey });
+  expect(await ask(host, page, "erase", {})).toEqual(accepted);
+  expect(host.naras.first().calls).toEqual(["start", "erase"]);
+  expect([browser.cookie, host.values.stored.size]).toEqual([undefined, 0]);
+  expect(stateOf(page)?.status).toBe("no-nara");
+});
+
+test.each([
+  { state: "disconnected", message: "Can't reach the server" },
+  { state: "connected", error: "unavailable", message: "Can't reach the server" },
+  { state: "connected", error: "quota", message: "Nothing was deleted" },
+] as const)("the nara stays if the server does not erase it: %o", async (server) => {
+  const { browser, host, page } = await open({ cookie: aliceKey });
+  Object.assign(host.naras.first().server, server);
+  expect(await ask(host, page, "erase", {})).toMatchObject({
+    refusal: expect.stringContaining(server.message),
+  });
+  expect(host.naras.running().map(({ identity }) => identity.id)).toEqual([alice.id]);
+  expect([browser.cookie, host.values.stored.has("soul")]).toEqual([aliceKey, true]);
+});
+
+test("without a server, erasing clears the device", async () => {
+  const { host, page } = await open();
+  host.naras.first().server.state = "unsupported";
+  expect(await ask(host, page, "erase", {})).toEqual(accepted);
+  expect(host.values.stored.size).toBe(0);
+});
+
+test("a device that has learned of an erasure never runs the nara again, and can remove it offline", async () => {
+  const { browser, profile, host, page } = await open({ cookie: aliceKey });
+  host.naras.first().eraseElsewhere();
+  await host.pass(20);
+  expect(stateOf(page)).toEqual({ status: "erased", name: alice.name });
+  page.send({ type: "leaving" });
+  await host.pass(10_000);
+
+  browser.failure = "offline";
+  const later = createTestHost(profile);
+  const reopened = await visit(later);
+  expect([stateOf(reopened)?.status, later.naras.running()]).toEqual(["erased", []]);
+  expect(await ask(later, reopened, "sign-out", {})).toEqual(accepted);
+  expect(later.values.stored.size).toBe(0);
+});
+
+test("restoring the backup of an erased nara does not lose the present one", async () => {
+  const { host, page } = await open();
+  const present = host.naras.first().identity;
+  await ask(host, page, "import-soul", { soul: alice.soulText, name: alice.name });
+  host.naras.running()[0]?.eraseElsewhere();
+  await host.pass(20);
+  expect(await ask(host, page, "bring-back-replaced", {})).toEqual(accepted);
+  expect(host.naras.running().map(({ identity }) => identity.id)).toEqual([present.id]);
+  expect(JSON.stringify([...host.values.stored])).not.toContain(alice.soulText);
+});
+
+test("a browser that has only the cookie of an erased nara says so, and deletes the cookie", async () => {
+  const { browser, page } = await open({ cookie: aliceKey, failure: "erased" });
+  expect(stateOf(page)).toEqual({ status: "no-nara", reason: "erased" });
+  expect(browser.cookie).toBeUndefined();
 });

@@ -10,12 +10,13 @@ import { parseJsonAs } from "../../nara/base/schemas.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { unwrapSoul } from "../../nara/identity/wrapped-soul.ts";
 import type { SyncState, SyncView } from "../../nara/services/user-data/sync.ts";
+import { erasedMarker } from "../../shared/erasure.ts";
 import type { HostedNara } from "../hosted-nara.ts";
 import { createWorkQueue } from "../work-queue.ts";
 import type { TextResponse } from "./fetch-text.ts";
 
-/** `not-found`: there is a cookie, but the server has no soul for it. */
-export type RestoreError = "unavailable" | "not-found";
+/** `not-found` and `erased`: there is a cookie, but the server has no soul for it. */
+export type RestoreError = "unavailable" | "not-found" | "erased";
 
 export interface RecoveryCookie {
   /** Returns the nara that the cookie stands for, or undefined if there is no cookie. */
@@ -96,7 +97,8 @@ export function createRecoveryCookie({
     async restore() {
       const response = await queue.run(() => request("POST"));
       if (response === undefined || !isFinal(response)) return refuse("unavailable");
-      if (response.status === 410) return refuse("not-found");
+      if (response.status === 410)
+        return refuse(response.text === erasedMarker ? "erased" : "not-found");
       if (response.status !== 200) return accept(undefined);
       const found = parseJsonAs(responseSchema, response.text);
       // Something else has responded, such as a captive portal.

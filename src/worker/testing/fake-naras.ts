@@ -3,6 +3,7 @@
 import * as v from "valibot";
 import { type Hand, hands } from "../../nara/base/hands.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
+import type { ApiError, ServerApi } from "../../nara/base/server-api.ts";
 import { alwaysEnglish } from "../../nara/base/texts.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
@@ -32,6 +33,10 @@ export interface FakeNara {
   life(): EarlierLife;
   /** Another device opens the same soul. */
   openOnOtherDevice(): void;
+  /** Another device or the operator erases it. */
+  eraseElsewhere(): void;
+  /** Tests can change how its server behaves. */
+  readonly server: { state: ReturnType<ServerApi["state"]>; error?: ApiError };
   /** From now on it never finishes stopping. */
   hang(): void;
   /** The nara reaches others only this many more times. */
@@ -88,7 +93,7 @@ const fakeCommands = {
 function createFakeNara(
   identity: Identity,
   first: StartSettings,
-  { earlierLife, onReplaced }: Parameters<NaraMaker["create"]>[2],
+  { earlierLife, onReplaced, onErased }: Parameters<NaraMaker["create"]>[2],
 ): FakeNara {
   const calls: string[] = [];
   const listeners = new Set<(delta: NaraViewDelta) => void>();
@@ -98,7 +103,13 @@ function createFakeNara(
   let note: Note | undefined;
   let settings = first;
   let view = firstView(identity, first.plazaUrl);
+  const server: FakeNara["server"] = { state: "connected" };
   const hosted: HostedNara = {
+    serverState: () => server.state,
+    async erase() {
+      calls.push("erase");
+      return server.error ? refuse(server.error) : accept(undefined);
+    },
     start: () => void calls.push("start"),
     stop: () => {
       calls.push("stop");
@@ -189,6 +200,8 @@ function createFakeNara(
     memories,
     life: hosted.life,
     openOnOtherDevice: () => onReplaced?.(),
+    eraseElsewhere: () => onErased?.(),
+    server,
     isRunning: () => calls.at(-1) === "start",
     hang: () => {
       hangs = true;

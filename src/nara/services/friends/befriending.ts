@@ -161,7 +161,8 @@ export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps)
     });
     if (!acceptance.ok) return acceptance;
     await waitAtMost(nara, serverTimeoutMs, outbox.flush());
-    if (conversations.stateOf(key, acceptance.value) !== "rejected") return accept(card);
+    const state = conversations.stateOf(key, acceptance.value);
+    if (state !== "rejected" && state !== "erased") return accept(card);
     const undone = await userData.update((transaction) => {
       transaction.delete(messages, messageRecordId(key, acceptance.value.id));
       if (conversations.with(key).all.length === 1) transaction.delete(friendships, key);

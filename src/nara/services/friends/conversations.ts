@@ -30,7 +30,7 @@ const storedStates = [...sendResults, "delivered", "read"] as const;
  * | state | of | meaning |
  * |---|---|---|
  * | pending | my message | it has not reached the server yet |
- * | sent, full, no-mailbox, rejected | my message | the server's last `SendResult` |
+ * | sent, full, no-mailbox, rejected, erased | my message | the server's last `SendResult` |
  * | delivered | my message | the friend has signed a receipt |
  * | unread, read | their message | whether the user has seen it |
  */

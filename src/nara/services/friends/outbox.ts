@@ -7,7 +7,7 @@
  * |---|---|
  * | sent | after an hour or a reconnect, because the server may have lost it |
  * | full, no-mailbox | with exponential backoff, after a reconnect, or when the friend sends mail |
- * | rejected | only at the next start or when the friend sends mail. The friend's list may have been stale |
+ * | rejected, erased | only at the next start or when the friend sends mail. The friend's list may have been stale |
  */
 import { msOf } from "../../base/nanoseconds.ts";
 import { apiLimits, type SendResult } from "../../base/server-api.ts";
@@ -156,7 +156,7 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps): MailOutbox
   const isDue = (friend: Friend, { id }: Outgoing): boolean => {
     const attempt = attempts.get(id);
     if (attempt === undefined) return true;
-    if (attempt.result === "rejected") return false;
+    if (isFinal(attempt)) return false;
     const canGoDirectly = attempt.result === "no-mailbox" && acceptsDirectMail(friend);
     const delayMs = canGoDirectly ? firstRetryMs : attempt.retryDelayMs;
     return clock.monotonicMs() - attempt.atMs >= delayMs;
@@ -223,10 +223,12 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps): MailOutbox
       // Mail often arrives in bursts, and the receipts for some of these messages may be among it.
       if (conversations.with(key).undelivered.size > 0) nara.after(1000, task.run);
     },
-    reconnected: () => forgetAttempts(({ result }) => result !== "rejected"),
+    reconnected: () => forgetAttempts((attempt) => !isFinal(attempt)),
     stop: task.stop,
   };
 }
+
+const isFinal = ({ result }: Attempt): boolean => result === "rejected" || result === "erased";
 
 const chunks = <Item>(items: readonly Item[], size: number): Item[][] =>
   Array.from({ length: Math.ceil(items.length / size) }, (_, index) =>

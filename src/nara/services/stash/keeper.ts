@@ -34,6 +34,7 @@ export interface Keeper {
     nowS: number,
   ): Outcome<{ isNew: boolean }, StoreRefusal>;
   of(ownerName: string): KeptNote | undefined;
+  delete(ownerName: string): void;
   readonly count: number;
   /** Size of all nonces and ciphertexts. */
   readonly bytes: number;
@@ -101,6 +102,7 @@ export function createKeeper(limit: () => number, tierOf: TierOf = () => "new"):
       return accept({ isNew: before === undefined });
     },
     of: (ownerName) => notes.get(ownerName),
+    delete: (ownerName) => void notes.delete(ownerName),
     get count() {
       return notes.size;
     },

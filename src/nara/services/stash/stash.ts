@@ -102,6 +102,7 @@ export function createStash(parts: StashParts): Stash {
     const { me, clock } = nara;
     const nowS = (): number => secondsOf(clock.nowNs());
     const returns = createNoteReturns(nara, keeper);
+    nara.onErased(keeper.delete);
     const own = createOwnNote({
       nara,
       mayHaveNote: parts.mayHaveNote,

@@ -10,10 +10,12 @@ const retainedValues = ["language", "guest-kept"];
 
 export function clearOnSignOut({ client, values, noteDraft: [, setNoteDraft] }: PageContext): void {
   createEffect(() => {
-    if (client.host().status !== "signed-out") return;
+    const host = client.host();
+    if (host.status !== "signed-out") return;
     setNoteDraft(undefined);
     values.clearExcept(retainedValues);
-    history.replaceState({ sheets: 0 }, "", linkTo(addressOf("signIn")));
+    // The state of the history outlives the reload, and leaves nothing in storage.
+    history.replaceState({ sheets: 0, isErased: host.isErased }, "", linkTo(addressOf("signIn")));
     // Reloading discards the drafts and caches that are in memory.
     void unsubscribeBrowser().then(() => location.reload());
   });

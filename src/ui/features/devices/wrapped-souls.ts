@@ -2,6 +2,7 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { Outcome } from "../../../nara/base/outcome.ts";
+import { erasedMarker } from "../../../shared/erasure.ts";
 import { fetchText, type TextResponse } from "../../../worker/devices/fetch-text.ts";
 import type { CommandResults } from "../../../worker/protocol.ts";
 import type { PageContext } from "../../base/page-context.ts";
@@ -52,7 +53,7 @@ function errorOf({ catalogue }: Page, response: TextResponse | undefined): Outco
   const { errors } = catalogue.devices;
   const byStatus: Record<number, string> = {
     409: errors.codeUsed,
-    410: errors.notFound,
+    410: response?.text === erasedMarker ? errors.erased : errors.notFound,
     429: errors.busy,
     503: errors.busy,
   };

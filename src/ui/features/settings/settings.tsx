@@ -17,6 +17,7 @@ import { AddDevice } from "../devices/add-device.tsx";
 import { RecoveryOptions } from "../devices/recovery-options.tsx";
 import { BlockedNaras } from "./blocked-naras.tsx";
 import { formatMinute, parseMinute } from "./clock-time.ts";
+import { DeleteNara } from "./delete-nara.tsx";
 import { NotificationSwitch } from "./notification-switch.tsx";
 import { saveBackup } from "./save-backup.ts";
 import { SignIn } from "./sign-in.tsx";
@@ -74,6 +75,9 @@ export const Settings = () => {
         </Fold>
         <Fold title={devices.signOut.title}>
           <SignOut />
+        </Fold>
+        <Fold title={devices.erase.title}>
+          <DeleteNara />
         </Fold>
       </section>
     </Dialog>

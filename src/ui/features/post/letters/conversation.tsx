@@ -8,6 +8,7 @@ import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Creature } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
+import { MailTrouble } from "../../../components/friend-mail.tsx";
 import { isCutOff, isFriendAwake } from "../../../components/shown-online.ts";
 import { Composer } from "./composer.tsx";
 import { History } from "./history.tsx";
@@ -85,7 +86,12 @@ const Exchange = (props: { readonly friend: FriendView }) => {
           {troubles.serverFull(friendName(props.friend))}
         </p>
       </Show>
-      <Composer friend={props.friend} onSent={() => scroller.scrollTo({ top: 0 })} />
+      <Show
+        when={props.friend.lastSentState !== "erased"}
+        fallback={<MailTrouble friend={props.friend} />}
+      >
+        <Composer friend={props.friend} onSent={() => scroller.scrollTo({ top: 0 })} />
+      </Show>
     </>
   );
 };

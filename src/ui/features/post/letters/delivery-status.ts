@@ -20,4 +20,4 @@ export function describeDelivery(
 }
 
 export const isDeliveryError = (state: MailState | undefined) =>
-  state === "full" || state === "rejected";
+  state === "full" || state === "rejected" || state === "erased";

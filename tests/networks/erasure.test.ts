@@ -1,0 +1,163 @@
+/** Erasure under virtual time (docs/explanation/erasure.md). tests/server/erasure.test.ts uses real servers. */
+import { expect, test } from "vitest";
+import { accept, refuse } from "../../src/nara/base/outcome.ts";
+import { trendNameOf } from "../../src/nara/base/trend-founder.ts";
+import { encodeBase64 } from "../../src/nara/codec/base64.ts";
+import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
+import { encodeSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
+import { limits } from "../../src/server/base/limits.ts";
+import { createMemoryBus } from "../../src/server/cluster/memory-bus.ts";
+import { openErasures } from "../../src/server/erasure/erasures.ts";
+import { writeTombstones } from "../../src/server/erasure/tombstones.ts";
+import { openBackup } from "../../src/server/residents/backup.ts";
+import { openEmbeddedNaras } from "../../src/server/residents/embedded-naras.ts";
+import { createDailyQuota } from "../../src/server/store/daily-quota.ts";
+import { createMemoryStore } from "../../src/server/store/memory-store.ts";
+import type { Store } from "../../src/server/store/store.ts";
+import { encodeJson } from "../../src/server/store/stored-json.ts";
+import { tables } from "../../src/server/store/tables.ts";
+import { createMemoryServer } from "../support/memory-server.ts";
+import { createNetwork, realCrypto, seedOf } from "../support/network.ts";
+import { startPostNetwork } from "../support/post-network.ts";
+import { tablesWithTraces } from "../support/traces.ts";
+
+const log = () => {};
+const keyOf = (name: string): string =>
+  encodeBase64(realCrypto.keyPair(seedOf(`${name} of the seed`)).publicKey);
+const alice = { name: "alice-erased", publicKey: keyOf("alice-erased") };
+
+async function contentsOf(store: Store): Promise<Record<string, string>> {
+  const contents: Record<string, string> = {};
+  for (const spec of Object.values(tables))
+    for (const [index, key] of (await store.table(spec).list("")).entries())
+      contents[`${spec.name}/${index}`] =
+        `${key}\n${fromUtf8((await store.table(spec).get(key))!)}`;
+  return contents;
+}
+
+test("after a lively use and erasure, neither the store nor the residents know the nara, despite gossip", async () => {
+  const network = createNetwork({ meshLatencyMs: 20 });
+  const { clock } = network;
+  const [raw, bus] = [createMemoryStore(clock), createMemoryBus()];
+  const erasures = await openErasures({ store: raw, bus, clock, log });
+  const { store } = erasures;
+  const post = await startPostNetwork({ store, bus, erasures }, network);
+  const guides = [2, 3, 4, 5].map((at) => ({
+    name: `resident-${at}`,
+    publicKey: keyOf(`resident-${at}`),
+  }));
+  const backup = openBackup({ store, clock, log, residents: guides });
+  const homes = { homeOf: async () => undefined };
+  const embedded = await openEmbeddedNaras({ store, bus, homes });
+  const looks = embedded.answerFor(1);
+  const residents = guides.map(({ name }, at) =>
+    network.join(name, { meshIp: `100.64.9.${at + 1}`, erasures }),
+  );
+  for (const resident of residents) {
+    await post.during(backup.restore(resident));
+    looks.add(resident);
+  }
+  const writeState = () => post.during(Promise.all([backup.write(residents), looks.write()]));
+
+  const [erased, bob] = [await post.open(alice.name), await post.open("bob")];
+  const { me } = erased.runtime;
+  await post.done(bob.acceptInvitation((await post.done(erased.invite())).code));
+  await clock.pass({ minutes: 12 });
+  await post.done(erased.addLinkKey());
+  await post.done(erased.tease("bob"));
+  await post.done(bob.wave(alice.name));
+  await post.done(erased.sendPostcard("Greetings"));
+  expect(residents[0]!.checkpoints.ask().ok).toBe(true);
+  await clock.pass({ minutes: 2 });
+  await embedded.find(alice.name);
+  await post.close(bob);
+  await post.done(erased.writeLetter(keyOf("bob"), "Goodbye"));
+  await writeState();
+  const before = await contentsOf(raw);
+  expect(tablesWithTraces(before, me)).toEqual([
+    ...["backup", "embedded-looks", "mail", "mailboxes", "met-looks"],
+    ...["names", "recovery", "registrations", "segments"],
+  ]);
+  expect(JSON.stringify(before)).toMatch(new RegExp(`voter_ids[^\\]]*${me.id}`));
+
+  await post.during(erased.stop());
+  await post.done(post.connectionOf(erased).request("nara.erase", {}));
+  const returned = await post.open("bob");
+  await post.done(returned.writeLetter(alice.publicKey, "Are you there?"));
+  expect(returned.view().friends.all[0]?.lastSentState).toBe("erased");
+  // Two neighbours are no residents of this server, and still tell everything that they remember.
+  for (const resident of residents) {
+    await post.during(resident.remember(post.residents[0]!.memories()));
+    resident.catchUp(0n);
+  }
+  await clock.pass({ minutes: 10 });
+  await writeState();
+
+  expect(tablesWithTraces(await contentsOf(raw), me)).toEqual([]);
+  expect(await embedded.find(alice.name)).toBeUndefined();
+  for (const { runtime, neighbour, memories } of residents) {
+    expect([runtime.keyring.keyOf(alice.name), neighbour(alice.name)]).toEqual([
+      undefined,
+      undefined,
+    ]);
+    expect(memories().map(encodeSyncEvent).join()).not.toContain(alice.name);
+    expect(neighbour("bob")?.life.online).toBe("ONLINE");
+  }
+  expect(Object.values(await contentsOf(raw)).join()).toContain("voter_ids");
+});
+
+async function start() {
+  const clock = createVirtualClock();
+  const deps = { store: createMemoryStore(clock), bus: createMemoryBus(), clock, log };
+  const pats = deps.store.table(tables.pats);
+  await pats.put(alice.publicKey, utf8("3"));
+  return { ...deps, pats };
+}
+
+test("a server that was stopped during an erasure completes it when it starts", async () => {
+  const deps = await start();
+  await writeTombstones(deps, alice);
+  await openErasures(deps);
+  await deps.clock.pass({ seconds: 1 });
+  expect(await deps.pats.list("")).toEqual([]);
+});
+
+test("a server that has missed the message finds the tombstones, and forgets those that are gone", async () => {
+  const deps = await start();
+  const erasures = await openErasures(deps);
+  await writeTombstones({ ...deps, bus: createMemoryBus() }, alice);
+  await deps.clock.pass({ seconds: limits.server.tombstoneReloadMs / 1000 + 1 });
+  expect([erasures.has(alice.name), await deps.pats.list("")]).toEqual([true, []]);
+  await deps.store
+    .table(tables.erasures)
+    .delete((await deps.store.table(tables.erasures).list("name "))[0]!);
+  await deps.clock.pass({ seconds: limits.server.tombstoneReloadMs / 1000 });
+  expect(erasures.hasName(alice.name)).toBe(false);
+});
+
+test("a name that is also a word in stored data erases nothing of others, and its trend is dropped", async () => {
+  const deps = await start();
+  const { store } = await openErasures(deps);
+  const [mail, looks] = [store.table(tables.mail), store.table(tables.metLooks)];
+  await mail.put(`${keyOf("bob")} request ${keyOf("carol")} 1`, utf8("{}"));
+  const bob = { name: "bob", publicKey: keyOf("bob"), trend: trendNameOf("request") };
+  await looks.put("bob", encodeJson(bob));
+  await writeTombstones(deps, { name: "request", publicKey: keyOf("mallory") });
+  await deps.clock.pass({ seconds: 1 });
+  expect(await mail.list("")).toHaveLength(1);
+  expect(JSON.parse(fromUtf8((await looks.get("bob"))!))).toMatchObject({ ...bob, trend: "" });
+});
+
+test("one client IP cannot fill the table of tombstones", async () => {
+  const { clock, store, bus } = await start();
+  const server = createMemoryServer(clock, { store, bus });
+  const quota = createDailyQuota(clock, { ...limits.daily, erasures: { entries: 2, bytes: 0 } });
+  const results = [];
+  for (const name of ["first", "second"]) {
+    const connection = server.createConnection({ name, key: keyOf(name), quota });
+    await connection.connect();
+    results.push(await connection.request("nara.erase", {}));
+  }
+  expect(results).toEqual([accept({}), refuse("quota")]);
+});

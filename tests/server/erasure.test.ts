@@ -1,0 +1,79 @@
+/** Erasure at a real server, whose files are searched afterwards (docs/reference/privacy.md). */
+import { expect, onTestFinished, test } from "vitest";
+import { sha256Hex } from "../../src/nara/codec/sha256.ts";
+import { heyThereTopic } from "../../src/nara/events/hey-there.ts";
+import { erasedReason } from "../../src/tunnel/handshake.ts";
+import { tablesWithTraces } from "../support/traces.ts";
+import { allowSenders, append, mailTo, send, takeMail, unwrap } from "./support/api.ts";
+import { eventually, filesIn, foldersForFile } from "./support/fixtures.ts";
+import { joinPlaza } from "./support/plaza-client.ts";
+import { call, heyThereOf, keyOf, type RunningRelay, startRelay, until } from "./support/relay.ts";
+
+const newFolder = foldersForFile();
+const name = "alice-erased";
+const alice = { name, id: "4vJ9JU1bJJE96FWSJKvHsmmFADCg4gpZQff4P3bkLKi", publicKey: keyOf(name) };
+const recoveryId = sha256Hex("recovery key");
+
+async function start(folder: string, ...options: string[]) {
+  const relay = await startRelay(["--data-dir", folder, ...options]);
+  onTestFinished(relay.stop);
+  return relay;
+}
+
+/** Alice and bob write to each other, and both sync. */
+async function useApi(relay: RunningRelay) {
+  const wish = { village: 0, near: "" };
+  const [first, bob] = [await relay.join(name, { wish }), await relay.join("bob", { wish })];
+  await allowSenders(first.server, "bob");
+  await allowSenders(bob.server, name, "carol");
+  await send(first.server, mailTo("bob"));
+  await send(bob.server, mailTo(name));
+  await unwrap(first.server.request("mail.sendFriendRequest", mailTo("carol")));
+  for (const { server } of [first, bob]) await unwrap(append(server, "AAAA"));
+  await unwrap(first.server.request("recovery.set", { id: recoveryId, wrappedSoul: "AAAA" }));
+  const keys = { p256dh: "key", auth: "secret" };
+  const subscription = { endpoint: "https://push.example/alice", keys };
+  const subscribe = { subscription, timeZone: "UTC", language: "en" };
+  await unwrap(first.server.request("push.update", { subscribe, unsubscribe: [] }));
+  return { ...first, bob };
+}
+
+const tracesIn = (folder: string, nara = alice) => tablesWithTraces(filesIn(folder), nara);
+
+test("an erased nara leaves no trace, cannot return, and nobody can take its name", async () => {
+  const folder = newFolder();
+  const relay = await start(folder);
+  const { client, server, bob } = await useApi(relay);
+  await eventually(() =>
+    expect(tracesIn(folder)).toEqual([
+      ...["homes", "mail", "mailboxes", "names", "push-subscriptions"],
+      ...["recovery", "registrations", "segments"],
+    ]),
+  );
+
+  await server.request("nara.erase", {});
+  await until(() => client.trouble() !== "");
+  // A friend's device still lists the key.
+  await unwrap(allowSenders(bob.server, "carol", name));
+  expect(await send(bob.server, mailTo(name))).toEqual(["erased"]);
+  await eventually(() => expect(tracesIn(folder)).toEqual([]));
+  expect(await takeMail(bob.server)).toEqual([]);
+  expect(await unwrap(bob.server.request("sync.list", {}))).toHaveLength(1);
+  expect(await send((await relay.join("carol")).server, mailTo("bob"))).toEqual(["sent"]);
+  await relay.stop();
+
+  const restarted = await start(folder);
+  const outcomeOf = async (claimed: string, keyOwner: string) =>
+    (await restarted.shakeHands(claimed, { keyOwner })).outcome;
+  expect(await outcomeOf(name, name)).toBe(`1008 ${erasedReason}`);
+  expect(await outcomeOf("another-name", name)).toBe(`1008 ${erasedReason}`);
+  expect(await outcomeOf(name, "mallory")).toContain("belongs to another key");
+  const recovered = await call(restarted.address, { path: `/recovery/souls/${recoveryId}` });
+  expect([recovered.status, recovered.text]).toEqual([410, "erased"]);
+
+  const listener = await joinPlaza(restarted.server, "tool", { filter: heyThereTopic });
+  await restarted.publishHeyThere(heyThereOf(name, "", "mallory"));
+  await restarted.publishHeyThere(heyThereOf("bob", ""));
+  expect((await listener.hear('"emitter"')).text).toContain('"emitter":"bob"');
+  expect(tracesIn(folder)).toEqual([]);
+});
