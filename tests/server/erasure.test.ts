@@ -4,8 +4,9 @@ import { sha256Hex } from "../../src/nara/codec/sha256.ts";
 import { heyThereTopic } from "../../src/nara/events/hey-there.ts";
 import { erasedReason } from "../../src/tunnel/handshake.ts";
 import { tablesWithTraces } from "../support/traces.ts";
+import { admin, adminError } from "./support/admin.ts";
 import { allowSenders, append, mailTo, send, takeMail, unwrap } from "./support/api.ts";
-import { eventually, filesIn, foldersForFile } from "./support/fixtures.ts";
+import { eventually, filesIn, foldersForFile, residentsOf } from "./support/fixtures.ts";
 import { joinPlaza } from "./support/plaza-client.ts";
 import { call, heyThereOf, keyOf, type RunningRelay, startRelay, until } from "./support/relay.ts";
 
@@ -15,7 +16,7 @@ const alice = { name, id: "4vJ9JU1bJJE96FWSJKvHsmmFADCg4gpZQff4P3bkLKi", publicK
 const recoveryId = sha256Hex("recovery key");
 
 async function start(folder: string, ...options: string[]) {
-  const relay = await startRelay(["--data-dir", folder, ...options]);
+  const relay = await startRelay(["--data-dir", folder, ...options], { without: ["--souls"] });
   onTestFinished(relay.stop);
   return relay;
 }
@@ -46,7 +47,7 @@ test("an erased nara leaves no trace, cannot return, and nobody can take its nam
   const { client, server, bob } = await useApi(relay);
   await eventually(() =>
     expect(tracesIn(folder)).toEqual([
-      ...["homes", "mail", "mailboxes", "names", "push-subscriptions"],
+      ...["active-users", "homes", "mail", "mailboxes", "names", "push-subscriptions"],
       ...["recovery", "registrations", "segments"],
     ]),
   );
@@ -76,4 +77,30 @@ test("an erased nara leaves no trace, cannot return, and nobody can take its nam
   await restarted.publishHeyThere(heyThereOf("bob", ""));
   expect((await listener.hear('"emitter"')).text).toContain('"emitter":"bob"');
   expect(tracesIn(folder)).toEqual([]);
+});
+
+test("the operator inspects and erases naras, while the server runs and while it is stopped", async () => {
+  const folder = newFolder();
+  const relay = await start(folder, "--residents", "1");
+  const data = ["--data-dir", folder];
+  const { client } = await useApi(relay);
+  const shown = await admin("inspect", name, ...data);
+  expect(shown).toContain(`key      ${alice.publicKey}\nvillage  1`);
+  expect(shown).toMatch(/^mail +3 /m);
+  expect(shown).not.toMatch(/AAAA|push\.example/);
+  expect(await adminError("erase", name, ...data)).toContain("Add --yes");
+  expect(await adminError("erase", "nobody", "--yes", ...data)).toContain("nothing is stored");
+  const [resident = ""] = residentsOf(relay.server);
+  expect(await adminError("erase", resident, "--yes", ...data)).toContain("is a resident");
+  expect(client.trouble()).toBe("");
+
+  expect(await admin("erase", name, "--yes", ...data)).toContain(`Erased ${name}.`);
+  await until(() => client.trouble() !== "");
+  expect(await admin("inspect", name, ...data)).toMatch(/^erased .* reserved until/m);
+  // The residents write their backup when they stop.
+  await relay.stop();
+  expect(tracesIn(folder)).toEqual([]);
+
+  await admin("erase", "bob", "--yes", ...data);
+  expect(Object.values(filesIn(folder)).join()).not.toContain(keyOf("bob"));
 });

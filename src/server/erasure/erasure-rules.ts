@@ -37,6 +37,7 @@ export const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
   },
   registrations: { label: "registration", matchesKey: isName, redact: redactRegistration },
   homes: { label: "village assignment", matchesKey: isName },
+  activeUsers: { label: "connected in the last day", matchesKey: isName },
   segments: { label: "synced data (encrypted)", matchesKey: containsKey },
   reserveSegments: { label: "synced data (encrypted)", matchesKey: containsKey },
   recovery: { label: "recovery keys (encrypted souls)", redact: redactRecovery },

@@ -41,7 +41,8 @@ export async function openErasures({ store, bus, clock, log }: ErasuresDeps): Pr
   const purgeIfDue = async (): Promise<void> => {
     if (!isPurgeDue) return;
     isPurgeDue = false;
-    if ((await purge(store, erased, stopping.signal)) || stopping.signal.aborted) return;
+    if ((await purge(store, erased, { signal: stopping.signal })) || stopping.signal.aborted)
+      return;
     isPurgeDue = true;
     const text = "some data of erased naras could not be deleted; retrying in a few minutes";
     log({ level: "error", service: "erasure", text });

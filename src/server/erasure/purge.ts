@@ -11,6 +11,12 @@ export interface MatchingEntry {
   readonly value: Uint8Array;
 }
 
+export interface ScanOptions {
+  readonly signal?: AbortSignal;
+  /** Called for each entry. */
+  showProgress?(line: string): void;
+}
+
 const tablesWithRules = (Object.keys(tables) as TableId[]).flatMap((tableId) => {
   const rule = erasureRules[tableId];
   return typeof rule === "string" ? [] : { tableId, rule };
@@ -24,11 +30,13 @@ const applyRule = (rule: ErasureRule, key: string, value: Uint8Array, naras: Nar
 export async function* findEntries(
   store: Store,
   naras: NaraSet,
-  signal?: AbortSignal,
+  { signal, showProgress }: ScanOptions,
 ): AsyncGenerator<MatchingEntry> {
   for (const { tableId, rule } of tablesWithRules) {
     const table = store.table(tables[tableId]);
-    for (const key of await table.list("")) {
+    const keys = await table.list("");
+    for (const [index, key] of keys.entries()) {
+      showProgress?.(`searching ${tables[tableId].name}: ${index} of ${keys.length} entries`);
       if (signal?.aborted) return;
       if (rule.redact === undefined && !rule.matchesKey?.(key, naras)) continue;
       const value = await table.get(key);
@@ -39,9 +47,9 @@ export async function* findEntries(
 }
 
 /** Deletes or redacts all entries that mention the naras. Resolves with whether all writes succeeded. */
-export async function purge(store: Store, naras: NaraSet, signal?: AbortSignal): Promise<boolean> {
+export async function purge(store: Store, naras: NaraSet, options: ScanOptions): Promise<boolean> {
   let isComplete = true;
-  for await (const { tableId, rule, key } of findEntries(store, naras, signal))
+  for await (const { tableId, rule, key } of findEntries(store, naras, options))
     if (!(await purgeEntry(store.table(tables[tableId]), rule, key, naras))) isComplete = false;
   return isComplete;
 }
@@ -83,7 +91,8 @@ export function withWriteFilter(store: Store, naras: () => NaraSet | undefined):
       };
       return {
         ...table,
-        put: (key, value, writtenMs) => filter(key, value, (allowed) => table.put(key, allowed, writtenMs)),
+        put: (key, value, writtenMs) =>
+          filter(key, value, (allowed) => table.put(key, allowed, writtenMs)),
         create: (key, value) => filter(key, value, (allowed) => table.create(key, allowed)),
         replace: (key, expected, value) =>
           filter(key, value, (allowed) => table.replace(key, expected, allowed)),
