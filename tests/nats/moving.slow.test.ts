@@ -6,6 +6,7 @@ import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { openNatsLink } from "../../src/server/cluster/nats-link.ts";
 import { createNatsStore } from "../../src/server/cluster/nats-store.ts";
 import { currentFormat, writeFormat } from "../../src/server/store/format.ts";
+import { tables } from "../../src/server/store/tables.ts";
 import { admin, adminError } from "../server/support/admin.ts";
 import { unwrap } from "../server/support/api.ts";
 import { filesIn, foldersForFile, refusalOf, residentsOf } from "../server/support/fixtures.ts";
@@ -126,15 +127,17 @@ test("users in two villages lose nothing on the way to a cluster and back, and n
   await expectNothingLost([restored, restored]);
 }, 300_000);
 
-test("the server and the commands refuse newer data in NATS", async () => {
+test("the server and the commands refuse newer data in NATS, and leave it intact", async () => {
   const node = await startNatsServer();
   onTestFinished(node.stop);
   const link = await unwrap(openNatsLink({ urls: [node.url], log: () => {} }));
-  await writeFormat(
-    createNatsStore(link, () => {}),
-    currentFormat + 1,
-  );
-  await link.close();
+  onTestFinished(link.close);
+  const store = createNatsStore(link, () => {});
+  await writeFormat(store, currentFormat + 1);
+  // The newer version allows more entries than this one.
+  const larger = store.table({ ...tables.pushKeys, maxEntries: 2 });
+  for (const key of ["a", "b"]) await larger.put(key, Uint8Array.of(1));
   expect(await refusalOf(`--nats ${node.url}`)).toContain("written by a newer version");
   expect(await adminError("status", "--nats", node.url)).toContain("written by a newer version");
+  expect(await larger.list("")).toHaveLength(2);
 });

@@ -149,14 +149,12 @@ test("a damaged, truncated, foreign or newer file changes nothing, even with --r
   }
 });
 
-test("no server starts after an import that failed halfway, and the import can be repeated", async () => {
+test("no server starts after an import that ran out of storage, and the import can be repeated", async () => {
   const { source, target, exportFrom, importInto } = setUp();
   for (const spec of [tables.names, tables.mail]) await source.table(spec).put("alice", value);
   await exportFrom(source);
   const table: Store["table"] = (spec) =>
-    spec === tables.mail
-      ? { ...target.table(spec), put: async () => "failed" }
-      : target.table(spec);
+    spec === tables.mail ? { ...target.table(spec), put: async () => "full" } : target.table(spec);
   expect(await importInto({ ...target, table })).toEqual(refusalWith("run the import again"));
   expect(await upgradeFormat(target)).toEqual(refusalWith("was interrupted"));
   expect((await importInto(target)).ok).toBe(true);

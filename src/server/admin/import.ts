@@ -26,6 +26,7 @@ import { isServerRunning } from "./status.ts";
 interface Summary {
   readonly format: number;
   readonly entries: number;
+  readonly entriesByTable: ReadonlyMap<string, number>;
   /** Those of the first village, in the syntax of a souls file. */
   readonly souls: string;
 }
@@ -61,13 +62,15 @@ export const importCommand: AdminCommand<ProcessDeps> = {
 async function verifyFile(file: FileHandle, { showProgress }: ProcessDeps): Promise<Summary> {
   let entries = 0;
   let souls = "";
+  const entriesByTable = new Map<string, number>();
   const version = await decodeExport(readFromStart(file), (entry) => {
-    specOf(entry);
+    const { name } = specOf(entry);
+    entriesByTable.set(name, (entriesByTable.get(name) ?? 0) + 1);
     if (isFirstSouls(entry)) souls = fromUtf8(entry.value);
     entries += 1;
     showProgress(`Verifying the file (${entries} entries so far)`);
   });
-  return { format: version, entries, souls };
+  return { format: version, entries, entriesByTable, souls };
 }
 
 async function verifyTarget({ souls }: Summary, mayReplace: boolean, deps: ProcessDeps) {
@@ -117,8 +120,11 @@ async function replaceData(
     else if (soulsFile === undefined || !isFirstSouls(entry)) {
       const writtenMs = Math.min(entry.writtenMs, nowMs);
       const result = await store.table(spec).put(entry.key, entry.value, writtenMs);
-      if (result === "full") overflow.push(spec.name);
-      if (result === "failed") throw new Error(`the table ${spec.name} cannot be written`);
+      // The export of a running server also has entries that were deleted meanwhile, so it can exceed a capacity.
+      const isOversized = (summary.entriesByTable.get(spec.name) ?? 0) > spec.maxEntries;
+      if (result === "full" && isOversized) overflow.push(spec.name);
+      else if (result !== "stored")
+        throw new Error(`the table ${spec.name} cannot be written; the storage may be full`);
     }
     done += 1;
     showProgress(`Importing ${spec.name} (${done} of ${summary.entries} entries)`);
@@ -136,7 +142,6 @@ async function replaceData(
   const skipped = expired > 0 ? `, and skipped ${expired} that have expired since the export` : "";
   print(`Imported ${done - expired - overflow.length} entries${skipped}.`);
   if (overflow.length === 0) return accept(undefined);
-  // The export of a running server also contains entries that were deleted while it ran.
   return refuse(
     `${overflow.length} entries did not fit into full tables (${[...new Set(overflow)].join(", ")}). The rest is usable. An export of a stopped server always fits`,
   );

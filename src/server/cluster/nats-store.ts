@@ -15,6 +15,7 @@ import { errorMessage } from "../../nara/base/error-message.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
 import { createWarn, type Warn } from "../base/log.ts";
+import { readFormat, validateFormat } from "../store/format.ts";
 import { createKeyQueues } from "../store/key-queues.ts";
 import type { Store, Table, TableSpec, TableUsage, WriteResult } from "../store/store.ts";
 import { bookkeepingBytes, maxKeyBytes } from "../store/store.ts";
@@ -66,8 +67,12 @@ export function createNatsStore(link: NatsLink, log: Log): NatsStore {
     table,
     async prepare() {
       const nats = link.connection();
-      const error = nats && (await validateConnection(nats));
+      const error =
+        (nats && (await validateConnection(nats))) ?? (await table(catalogue.meta).prepared);
       if (error !== undefined) return error;
+      // The limits of this version could delete entries of a newer one. The caller refuses such data.
+      const format = await readFormat({ table });
+      if (!format.ok || validateFormat(format.value) !== undefined) return undefined;
       const errors = await Promise.all(
         Object.values(catalogue).map((spec) => table(spec).prepared),
       );

@@ -28,7 +28,7 @@ export type StoredFormat = number | "importing";
 
 const formatKey = "format";
 
-export async function readFormat(store: Store): Promise<Outcome<StoredFormat>> {
+export async function readFormat(store: Pick<Store, "table">): Promise<Outcome<StoredFormat>> {
   let text = "0";
   try {
     // Unlike `get`, a scan does not mistake an unreadable entry for an absent one.
