@@ -179,7 +179,7 @@ test.for([
 });
 
 test.for([
-  "max_file: 300K, max_consumers: 1",
+  "max_file: 1M, max_consumers: 1",
   "max_file: 1G, max_bytes_required: true, disk_max_stream_bytes: 1MB",
 ])("with %s, a full account refuses writes, loses nothing, and keeps leases", async (limits) => {
   const url = await startNats(account(`jetstream { ${limits} }`));

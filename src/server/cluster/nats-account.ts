@@ -41,6 +41,11 @@ const codes = {
 const duplicateWindowMs = 120_000;
 /** The default of NATS. The largest values are chunks of backups. */
 const requiredPayloadBytes = 1024 * 1024;
+/**
+ * At `max_msgs`, a replicated stream of NATS 2.14 also refuses to replace an entry. So the store enforces the
+ * number of entries itself, and `max_msgs` is only a backstop.
+ */
+const spareMessages = 2000;
 const probeTimeoutMs = 500;
 
 /**
@@ -124,7 +129,7 @@ export async function prepareBucket(
   const stream = streamOf(spec);
   const wanted = {
     max_age: nanos(spec.keptMs),
-    max_msgs: spec.maxEntries,
+    max_msgs: spec.maxEntries + spareMessages,
     duplicate_window: nanos(Math.min(duplicateWindowMs, spec.keptMs)),
   };
   const account = await readAccount(manager, node);

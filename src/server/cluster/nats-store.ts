@@ -46,6 +46,8 @@ const pauseMs = 250;
 /** The election of a leader takes up to 9 s, and may need a second round. */
 const troubleAfterMs = 20_000;
 const operationsAtOnce = 32;
+/** Between two counts of a table, a server may use this share of its free slots, up to a maximum. */
+const uncountedWrites = { share: 1 / 16, max: 100 };
 
 export interface NatsStore extends Store {
   /** Waits until all tables exist. Returns the limit or permission of the account that prevents this, if any. */
@@ -116,6 +118,8 @@ function openTable(
   const root = subjectPrefixOf(spec);
   const { inOrder, settled } = createKeyQueues();
   const inTurn = pLimit(operationsAtOnce);
+  const countMutex = pLimit(1);
+  let writesUntilCount = 0;
   let waitingBytes = 0;
   let bucket: Promise<Bucket> | undefined;
   let onAccountLimit: (error: string) => void = () => {};
@@ -182,30 +186,45 @@ function openTable(
   async function publish(key: string, value: Uint8Array, lastSubjectSequence?: number) {
     const expect = lastSubjectSequence === undefined ? {} : { lastSubjectSequence };
     const msgID = randomUUID();
-    // This is checked only once, because a retried write may already be stored.
-    const result =
-      (await checkCapacity(key, value, lastSubjectSequence === 0)) ??
-      (await untilAnswered((manager) =>
+    const result = await withSlot(async (hasSlot) => {
+      // Capacity is checked outside the retry loop, because a retried write may already be stored.
+      const hasBytes = await hasCapacityFor(value);
+      if (!hasSlot || !hasBytes) {
+        // An existing entry can still be replaced, unless it grows and storage is short.
+        const entry = await read(key);
+        if (entry && lastSubjectSequence === 0) return "exists";
+        if (!entry || (!hasBytes && value.length > entry.data.length)) return "full";
+      }
+      return untilAnswered((manager) =>
         manager
           .jetstream()
           .publish(subjectOf(key), value, { msgID, expect, timeout: attemptMs })
           .then(() => "stored" as const, resultOfRefusal),
-      ));
+      );
+    });
     if (result === "full")
       warn("store", `the table ${spec.name} refuses writes: it is full, or the storage of NATS is`);
     return result;
   }
 
-  /** Undefined if the write may proceed. Without capacity, an entry can still be renewed or shrink. */
-  async function checkCapacity(key: string, value: Uint8Array, isCreate: boolean) {
-    if (spec.name === catalogue.leases.name) return undefined;
-    const fits = await untilAnswered((manager, { hasCapacity }) =>
-      hasCapacity(manager, value.length),
-    );
-    if (fits !== false) return undefined;
-    const entry = await read(key);
-    if (entry && isCreate) return "exists";
-    return entry && entry.data.length >= value.length ? undefined : "full";
+  /** Leases may use the remaining storage, so that the residents keep running. */
+  const hasCapacityFor = async ({ length }: Uint8Array): Promise<boolean> =>
+    spec.name === catalogue.leases.name ||
+    (await untilAnswered((manager, { hasCapacity }) => hasCapacity(manager, length))) !== false;
+
+  /** Tells `run` whether a new entry fits. The last free slots are filled one at a time. */
+  async function withSlot(run: (hasSlot: boolean) => Promise<WriteResult | undefined>) {
+    const next = await countMutex(async () => {
+      if (writesUntilCount-- > 0) return () => run(true);
+      const info = await untilAnswered(({ streams }) => streams.info(stream));
+      if (info === undefined) return () => undefined;
+      const free = spec.maxEntries - info.state.messages;
+      writesUntilCount = Math.min(uncountedWrites.max, Math.floor(free * uncountedWrites.share));
+      if (free <= 0) return () => run(false);
+      const result = await run(true);
+      return () => result;
+    });
+    return next();
   }
 
   async function replace(key: string, expected: Uint8Array, value: Uint8Array) {
