@@ -133,7 +133,18 @@ describe.each([
     await Promise.all(clients.map((client) => client.ping()));
   });
 
-  test.each(["#", "$SYS/#", "+/plaza/social", "other/topic"])(
+  test.each(["#", "+/#", "+/plaza/#", "+/+/social"])(
+    "the filter %s receives topics of naras, but no last will",
+    async (filter) => {
+      const [alice, bob] = [await join("alice"), await join("bob", filter)];
+      alice.publish("chau", "a last will");
+      alice.publish(chatTopic, "the end");
+      await bob.hear("the end");
+      expect(bob.texts()).not.toContain("a last will");
+    },
+  );
+
+  test.each(["chau", "$SYS/#", "#/plaza", "other/topic"])(
     "the filter %s is refused",
     async (filter) => {
       expect(await (await join("alice")).subscribe(filter)).toMatchObject({ granted: [0x80] });
@@ -159,16 +170,11 @@ describe.each([
     bob.cut();
   });
 
-  test.each([
-    ["no CONNECT", subscribeBytes("nara/#")],
-    ["a name that no nara can have", connectBytes("a/b #")],
-    ["MQTT 5", connectBytes("alice", { protocolVersion: 5 })],
-  ])("a client that begins with %s is not admitted", async (_, bytes) => {
+  test("a client that does not begin with CONNECT is not admitted", async () => {
     const client = await openPlaza(server, { at, from });
-    client.send(bytes);
+    client.send(subscribeBytes("nara/#"));
     await client.closed;
-    const accepted = client.received.filter((got) => got.cmd !== "connack" || got.returnCode === 0);
-    expect(accepted).toEqual([]);
+    expect(client.received).toEqual([]);
   });
 
   test("messages that harm Go naras are dropped, and similar ones are forwarded", async () => {

@@ -24,6 +24,8 @@ export interface Connection {
   readonly source: Source;
   /** Gets each WebSocket message, or each piece of TCP. Its owner sets it. */
   onMessage(bytes: Buffer, isBinary: boolean): void;
+  /** Returns the last message to send when the connection is being closed, if any. Its owner may set it. */
+  finalMessage?(code: number, reason: string): Uint8Array | undefined;
   /** @param listener is called once, with the reason if the server has closed the connection, or "" */
   onClose(listener: (reason: string) => void): void;
   isOpen(): boolean;
@@ -149,6 +151,8 @@ function openConnection(socket: Socket, source: Source, wire: Wire) {
   };
   const close = (code: number, reason: string): void => {
     if (state !== "open") return;
+    const finalMessage = connection.finalMessage?.(code, reason);
+    if (finalMessage !== undefined) wire.write(finalMessage, () => {});
     wire.end(code, reason);
     stopServing("closing", reason);
     deadline = setTimeout(() => socket.destroy(), closingMs);

@@ -120,9 +120,13 @@ export function createSources(parts: SourcesParts): Sources {
     source.sockets.add(socket);
     return source;
   };
+  const refusesBlocked = (address: string): boolean => {
+    const isBlocked = blocklist.hasAddress(address);
+    if (isBlocked) warn("limits", `refused ${networkOf(address)}: it is on the blocklist`);
+    return isBlocked;
+  };
   blocklist.onChange(() => {
-    for (const [socket, { address }] of clients)
-      if (blocklist.hasAddress(address)) socket.destroy();
+    for (const [socket, { address }] of clients) if (refusesBlocked(address)) socket.destroy();
   });
 
   /** Only one piece is read at a time. Its time ends with the next piece, or when all its listeners have run. */
@@ -151,7 +155,7 @@ export function createSources(parts: SourcesParts): Sources {
       }
       const withSpares = connections + sourceLimits.spareConnections;
       const isCrowded = source.sockets.size > withSpares && !source.mayStay();
-      const isWelcome = address !== "" && !blocklist.hasAddress(address) && !isFull && !isCrowded;
+      const isWelcome = address !== "" && !refusesBlocked(address) && !isFull && !isCrowded;
       if (isWelcome && !source.isCutOff() && source.mayRequest(cost)) return source;
       release(socket.destroy());
       return undefined;
@@ -174,7 +178,7 @@ export function createSources(parts: SourcesParts): Sources {
         return clients.get(socket)?.source ?? sourceAt(peer);
       }
       const address = clientBehind(peer, String(forwardedFor ?? ""), trustedProxies);
-      return blocklist.hasAddress(address) ? undefined : assign(socket, sourceAt(address), address);
+      return refusesBlocked(address) ? undefined : assign(socket, sourceAt(address), address);
     },
   };
 }

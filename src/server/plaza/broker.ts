@@ -11,13 +11,15 @@ import { after } from "../../adapters/clock.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
 import { bytesPerPiece } from "../entry/connection.ts";
-import { filtersMatching } from "./topics.ts";
+import { filtersMatching, narrowFilter } from "./topics.ts";
 
 export interface PlazaMessage {
   readonly topic: string;
   readonly payload: Uint8Array;
   /** The message as a PUBLISH with QoS 0. All members share these bytes. */
   readonly packet: Uint8Array;
+  /** The same for MQTT 5. `mqtt5PacketOf` encodes it when the first such member needs it. */
+  mqtt5Packet?: Uint8Array;
 }
 
 /** A client of a plaza, or a nara of this process. */
@@ -30,7 +32,8 @@ export interface Member {
 export interface Membership {
   /** False if the member has too many filters. */
   subscribe(filter: string): boolean;
-  unsubscribe(filter: string): void;
+  /** False if the member did not have this filter. */
+  unsubscribe(filter: string): boolean;
   leave(): void;
 }
 
@@ -84,17 +87,22 @@ export function createBroker(clock: Pick<Clock, "monotonicMs">): Broker {
     count: () => members.size,
     join(member) {
       const filters = new Set<string>();
-      const unsubscribe = (filter: string): void => {
-        filters.delete(filter);
-        subscribers.get(filter)?.delete(member);
-        if (subscribers.get(filter)?.size === 0) subscribers.delete(filter);
+      const unsubscribe = (filter: string): boolean => {
+        if (!filters.delete(filter)) return false;
+        const narrowed = narrowFilter(filter);
+        if ([...filters].some((other) => narrowFilter(other) === narrowed)) return true;
+        subscribers.get(narrowed)?.delete(member);
+        if (subscribers.get(narrowed)?.size === 0) subscribers.delete(narrowed);
+        return true;
       };
       members.add(member);
       return {
         subscribe(filter) {
-          if (!members.has(member) || filters.size >= limits.plaza.filters) return false;
+          const isFull = filters.size >= limits.plaza.filters && !filters.has(filter);
+          if (!members.has(member) || isFull) return false;
           filters.add(filter);
-          subscribers.set(filter, (subscribers.get(filter) ?? new Set()).add(member));
+          const narrowed = narrowFilter(filter);
+          subscribers.set(narrowed, (subscribers.get(narrowed) ?? new Set()).add(member));
           return true;
         },
         unsubscribe,
@@ -118,12 +126,21 @@ export function createBroker(clock: Pick<Clock, "monotonicMs">): Broker {
   };
 }
 
-export function messageOn(topic: string, { buffer, byteOffset, length }: Uint8Array): PlazaMessage {
-  const payload = Buffer.from(buffer, byteOffset, length);
-  const plain = { qos: 0, dup: false, retain: false } as const;
-  const packet = mqttPacket.generate({ cmd: "publish", topic, payload, ...plain });
+export function messageOn(topic: string, payload: Uint8Array): PlazaMessage {
+  const packet = encodePublish(topic, payload, 4);
   // A view of the packet, because the given payload may be a small part of a large buffer.
-  return { topic, packet, payload: packet.subarray(packet.length - length) };
+  return { topic, packet, payload: packet.subarray(packet.length - payload.length) };
+}
+
+export function mqtt5PacketOf(message: PlazaMessage): Uint8Array {
+  message.mqtt5Packet ??= encodePublish(message.topic, message.payload, 5);
+  return message.mqtt5Packet;
+}
+
+function encodePublish(topic: string, bytes: Uint8Array, protocolVersion: 4 | 5): Buffer {
+  const payload = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+  const plain = { qos: 0, dup: false, retain: false } as const;
+  return mqttPacket.generate({ cmd: "publish", topic, payload, ...plain }, { protocolVersion });
 }
 
 const sizeOf = ({ packet }: PlazaMessage): number => packet.length + bytesPerPiece;

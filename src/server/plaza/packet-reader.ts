@@ -4,9 +4,11 @@
  */
 import mqttPacket, { type Packet } from "mqtt-packet";
 import { readPacketHeader } from "../../adapters/plaza/packet-splitter.ts";
+import { errorMessage } from "../../nara/base/error-message.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import { limits } from "../base/limits.ts";
+import type { MqttError } from "./mqtt5.ts";
 
 export interface PacketReader {
   push(bytes: Uint8Array): void;
@@ -14,7 +16,7 @@ export interface PacketReader {
    * Undefined until a packet is complete. After a refusal, close the connection. A PUBLISH that is `too large`
    * is skipped instead, because others can make a Go nara publish long answers.
    */
-  next(): Outcome<Packet | "too large" | undefined>;
+  next(): Outcome<Packet | "too large" | undefined, MqttError>;
   /** Bytes that are kept until their packet is complete. */
   unfinishedBytes(): number;
 }
@@ -28,18 +30,24 @@ export function createPacketReader(): PacketReader {
   const waiting = createByteQueue();
   const parser = mqttPacket.parser();
   let bytesToSkip = 0;
-  let parsed: Packet | undefined;
+  let parsed: Outcome<Packet, MqttError> | undefined;
   parser.on("packet", (packet) => {
-    parsed = packet;
+    parsed = accept(packet);
   });
-  // `parse` then gives no packet.
-  parser.on("error", () => {});
+  parser.on("error", (error) => {
+    parsed = malformed(errorMessage(error));
+  });
 
-  const parse = ({ buffer, byteOffset, length }: Uint8Array): Packet | undefined => {
-    parser.parse(Buffer.from(buffer, byteOffset, length));
-    const packet = parsed;
+  const parse = ({ buffer, byteOffset, length }: Uint8Array): Outcome<Packet, MqttError> => {
+    try {
+      parser.parse(Buffer.from(buffer, byteOffset, length));
+    } catch {
+      // The parser reads past the end of truncated MQTT 5 properties.
+      parsed = undefined;
+    }
+    const result = parsed ?? malformed("Packet too short");
     parsed = undefined;
-    return packet;
+    return result;
   };
 
   return {
@@ -51,7 +59,7 @@ export function createPacketReader(): PacketReader {
     },
     next() {
       const header = readPacketHeader(waiting.at);
-      if (header === "malformed") return refuse("what came is not MQTT");
+      if (header === "malformed") return malformed("Invalid length");
       if (header === "unfinished") return accept(undefined);
       const length = header.headerBytes + header.bodyBytes;
       const first = waiting.at(0) ?? 0;
@@ -59,13 +67,16 @@ export function createPacketReader(): PacketReader {
         (first & 0xf0) === publishByte ? limits.connection.packetBytes : maxOtherBytes;
       if (length > maxBytes) {
         const needsNoAnswer = (first & 0xf6) === publishByte;
-        if (!needsNoAnswer) return refuse(`a packet of ${length} bytes; ${maxBytes} are allowed`);
+        const reason = `a packet of ${length} bytes; ${maxBytes} are allowed`;
+        if (!needsNoAnswer) return refuse({ code: "packetTooLarge", reason });
         bytesToSkip = length - waiting.take(length).length;
         return accept("too large");
       }
       if (waiting.length() < length) return accept(undefined);
-      const packet = parse(waiting.take(length));
-      return packet === undefined ? refuse("what came is not MQTT") : accept(packet);
+      return parse(waiting.take(length));
     },
   };
 }
+
+const malformed = (detail: string) =>
+  refuse<MqttError>({ code: "malformedPacket", reason: `malformed MQTT packet (${detail})` });

@@ -120,10 +120,6 @@ export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Upli
     const label = (): string => client.name || source.network;
     /** The operator may want to block this address. */
     const offender = (): string => `${client.name || "a client"} at ${source.network}`;
-    const drop = (what: string): void => {
-      metrics.refuse(what);
-      warn("plaza", `dropped from ${offender()}: ${what}`);
-    };
     clients.set(connection, client);
     connection.onClose((reason) => {
       clients.delete(connection);
@@ -137,7 +133,10 @@ export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Upli
       join: broker.join,
       trouble,
       recentMessagesOn,
-      warn: drop,
+      onRefused(action, reason) {
+        metrics.refuse(reason);
+        warn("plaza", `refused ${action} from ${offender()}: ${reason}`);
+      },
       onConnected(name) {
         client.name = name;
         log({ level: "info", service: "plaza", text: `${label()} connected` });
@@ -145,15 +144,26 @@ export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Upli
       },
       publish(topic, payload, qos) {
         const weight = (payload.length + 1024) * Math.max(1, broker.count() / 100);
-        if (!source.mayPublish(weight)) return;
+        if (!source.mayPublish(weight))
+          return { code: "quotaExceeded", reason: "its address publishes too much" };
         const senders = sendersOf(payload);
-        if (blocklist.hasNara(...senders)) return connection.close(closeCode.policy, blockedText);
-        if (senders.some(isErased)) return metrics.refuse("a message of an erased nara");
+        if (blocklist.hasNara(...senders)) {
+          connection.close(closeCode.policy, blockedText);
+          return undefined;
+        }
+        if (senders.some(isErased)) {
+          // The usual line would write the erased name into the log.
+          metrics.refuse("a message of an erased nara");
+          warn("plaza", "refused a message of an erased nara");
+          return undefined;
+        }
         if (senders.length > 1 && payload.length <= maxIntroductionBytes) client.senders = senders;
-        if (stopsGoNaras(topic, payload)) drop("a message that stops Go naras");
-        else if (!mayRequestEvents(topic)) drop("too many requests for events");
-        else if (!publish(source.network, topic, payload, qos))
-          drop("more than the plaza can carry now");
+        if (stopsGoNaras(topic, payload))
+          return { code: "payloadFormatInvalid", reason: "a message that stops Go naras" };
+        if (!mayRequestEvents(topic))
+          return { code: "quotaExceeded", reason: "too many requests for events" };
+        if (publish(source.network, topic, payload, qos)) return undefined;
+        return { code: "quotaExceeded", reason: "more than the plaza can carry now" };
       },
       keepChau(chau) {
         client.keptChau = chau.length > maxIntroductionBytes ? "" : chau.toString();

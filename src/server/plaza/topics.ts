@@ -64,9 +64,13 @@ export function mayPublish(topic: string): boolean {
   );
 }
 
-/** Allows filters inside `nara/#`, with or without wildcards. */
+/** The part of a filter that lies inside `nara/#`. So a wildcard in the first level reveals no other topics. */
+export const narrowFilter = (filter: string): string =>
+  filter === "#" ? "nara/#" : filter.replace(/^\+\//, "nara/");
+
+/** Allows filters that can match a topic inside `nara/#`. */
 export function maySubscribe(filter: string): boolean {
-  const levels = filter.split("/");
+  const levels = narrowFilter(filter).split("/");
   if (filter.length > maxFilterLength) return false;
   if (levels[0] !== "nara" || levels.length < 2 || levels.length > maxLevels) return false;
   return levels.every((level, index) => {
@@ -75,7 +79,7 @@ export function maySubscribe(filter: string): boolean {
   });
 }
 
-/** All filters that match a topic. `#` also matches the level above it (MQTT 3.1.1 §4.7.1). */
+/** All narrowed filters that match a topic. `#` also matches the level above it (MQTT 3.1.1 §4.7.1). */
 export function filtersMatching(topic: string): readonly string[] {
   const [root = "", ...levels] = topic.split("/", maxLevels + 1);
   const filters: string[] = [];

@@ -266,7 +266,10 @@ export function createVillages(parts: VillagesParts): Villages {
         return connection.close(closeCode.policy, "this server has no village with this name");
       }
       const entered = enter(id, connection.source);
-      if (!entered.ok) return connection.close(closeCode.tryLater, entered.refusal);
+      if (!entered.ok) {
+        warn("plaza", `refused a connection from ${connection.source.network}: ${entered.refusal}`);
+        return connection.close(closeCode.tryLater, entered.refusal);
+      }
       connection.onClose(entered.value.leave);
       entered.value.plaza.admit(connection);
     },

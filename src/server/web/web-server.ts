@@ -131,7 +131,7 @@ function createRoutes(parts: WebServerParts): WebRoutes {
   });
 }
 
-function createUpgrade({ rules, admitTunnel, admitToPlaza }: WebServerParts) {
+function createUpgrade({ rules, admitTunnel, admitToPlaza, warn }: WebServerParts) {
   // The second name is the one that clients of MQTT 3.1 request.
   const plazaSockets = webSocketServer(limits.connection.bodyBytes, "mqtt", "mqttv3.1");
   const tunnelSockets = webSocketServer(maxFrameBytes, tunnelProtocol);
@@ -151,6 +151,7 @@ function createUpgrade({ rules, admitTunnel, admitToPlaza }: WebServerParts) {
     const isTunnel = pathOf(request) === "/tunnel";
     const village = villageAt(request);
     if (!isTunnel && village === undefined) {
+      warn("web", `refused a WebSocket from ${source.network}: the path of the plaza is /mqtt`);
       const answer = "HTTP/1.1 404 Not Found\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
       return void socket.end(answer, () => socket.destroy());
     }

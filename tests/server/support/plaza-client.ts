@@ -69,9 +69,11 @@ async function openLink(server: Ports, way: Way, onBytes: (bytes: Buffer) => voi
 }
 
 /** Opens a connection, but sends no CONNECT. Waiting for a packet fails when the connection closes. */
-export async function openPlaza(server: Ports, way: Way = {}) {
+export async function openPlaza(server: Ports, way: Way = {}, protocolVersion = 4) {
   const received: Packet[] = [];
-  const parser = mqttPacket.parser().on("packet", (packet) => received.push(packet));
+  const parser = mqttPacket
+    .parser({ protocolVersion })
+    .on("packet", (packet) => received.push(packet));
   const link = await openLink(server, way, (bytes) => parser.parse(bytes));
 
   const waitFor = <Found>(find: () => Found | undefined): Promise<Found> =>
