@@ -9,7 +9,7 @@ services:
     build: .
     restart: unless-stopped
     environment:
-      NARA_TAB_PUBLIC_URL: https://${DOMAIN:?set DOMAIN to the domain name of this machine}
+      NARA_TAB_PUBLIC_URL: https://${DOMAIN:?set DOMAIN to the domain name of this machine}${OLD_DOMAIN:+,https://${OLD_DOMAIN}}
       # Docker chooses Caddy's address from a private network. Nobody else can reach the port.
       NARA_TAB_TRUST_PROXY: private
     volumes:
@@ -24,7 +24,7 @@ services:
       - "80:80"
       - "443:443"
     environment:
-      DOMAIN: ${DOMAIN}
+      DOMAIN: ${DOMAIN} ${OLD_DOMAIN:-}
       UPSTREAM: nara-tab:8080
     volumes:
       - ./deploy/Caddyfile:/etc/caddy/Caddyfile:ro

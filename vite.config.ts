@@ -22,8 +22,8 @@ const serviceWorker = VitePWA({
   manifest: false,
   injectManifest: {
     globPatterns: ["**/*.{css,html,js,svg}"],
-    // These are for other websites.
-    globIgnores: ["embed*", "**/village*"],
+    // These are for other websites, and for a change of domain.
+    globIgnores: ["embed*", "**/village*", "handover-worker.js"],
     rollupFormat: "iife",
   },
   integration: {

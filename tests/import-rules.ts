@@ -34,6 +34,7 @@ const workerFilesForPages = [
   "src/worker/app-updates.ts",
   "src/worker/generated-names.ts",
   "src/worker/devices/fetch-text.ts",
+  "src/worker/handover/run-step.ts",
   "src/worker/static-host.ts",
   "src/worker/worker-names.ts",
 ];
@@ -110,6 +111,7 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "features/scene",
     "features/devices",
     "features/settings",
+    "features/handover",
     "features/friends",
     "features/home",
     "features/neighbours",

@@ -2,17 +2,17 @@
 import encodeQR from "qr";
 import type { Options } from "./options/options.ts";
 import type { RunningServer } from "./server.ts";
+import { findDomainChange } from "./web/domain-change.ts";
 
 type BannerParts = Pick<RunningServer, "url" | "plazaAddresses" | "residents" | "webApis">;
 
 export function banner(
   { url, plazaAddresses, residents, webApis }: BannerParts,
-  {
-    host,
-    publicUrl: [publicUrl],
-    lanAddresses,
-  }: Pick<Options, "host" | "publicUrl" | "lanAddresses">,
+  options: Pick<Options, "host" | "publicUrl" | "origin" | "lanAddresses">,
 ): string {
+  const { host, lanAddresses } = options;
+  const [publicUrl] = options.publicUrl;
+  const retired = findDomainChange(options)?.retired ?? [];
   const names = residents.length === 0 ? "nobody yet: you will be the first" : residents.join(", ");
   const where = ["0.0.0.0", "::"].includes(host) ? " on all networks" : "";
   const lines = [
@@ -20,6 +20,7 @@ export function banner(
     `The server is running${where}${publicUrl === undefined ? "." : ` at ${url}`}`,
     "",
     `Open ${publicUrl ?? url} and you are a nara.`,
+    ...retired.map((origin) => `Visitors of ${origin} move there with their naras.`),
     "",
     ...linesForPhones(lanAddresses.map((address) => withHost(url, address))),
     `plaza      ${plazaAddresses.join("  ")}`,

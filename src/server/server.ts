@@ -47,6 +47,7 @@ import { startWebsiteResidents, websiteMemory } from "./residents/website-reside
 import { watchCapacity } from "./store/capacity-warnings.ts";
 import { upgradeFormat } from "./store/format.ts";
 import { tables } from "./store/tables.ts";
+import { findDomainChange } from "./web/domain-change.ts";
 import { openPatCounter } from "./web/pats.ts";
 import { createStaticPages } from "./web/static-pages.ts";
 import { startWebApis } from "./web/web-apis.ts";
@@ -98,7 +99,8 @@ async function startParts(
 ): Promise<Omit<RunningServer, "stop">> {
   const { host, publicUrl, embedOn, certificateFiles, mesh } = options;
   const context = createContext(log);
-  const pages = must(createStaticPages(pageFolder, publicUrl[0], embedOn));
+  const domainChange = findDomainChange(options);
+  const pages = must(createStaticPages(pageFolder, publicUrl[0], embedOn, domainChange));
   const certificate = certificateFiles && must(readCertificate(certificateFiles));
 
   // What the server keeps, and how it reaches other servers.
@@ -231,6 +233,7 @@ async function startParts(
   const web = createWebServer({
     ...shared,
     pages,
+    domainChange,
     pats,
     strangers: options.strangers,
     tls: certificate?.secureContext,

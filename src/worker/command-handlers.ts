@@ -156,9 +156,10 @@ export function createCommandHandler(
     "start-anew": inTurn(() => runner.changeIdentity(mintIdentity(random.bytes(32)))),
     "replaced-naras": inTurn(async () =>
       accept(
-        (await replacedNaras()).map(({ identity, replacedAtMs }) => ({
+        (await replacedNaras()).map(({ identity, replacedAtMs, isPinned }) => ({
           ...describeSoul(identity),
           replacedAtMs,
+          ...(isPinned && { isPinned }),
         })),
       ),
     ),

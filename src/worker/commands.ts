@@ -144,6 +144,8 @@ export interface InspectedSoul extends Pick<NaraLooks, "name" | "id" | "aura" | 
 
 export interface ReplacedNara extends InspectedSoul {
   readonly replacedAtMs: number;
+  /** It does not expire. */
+  readonly isPinned?: boolean;
 }
 
 export interface Notes {

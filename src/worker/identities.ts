@@ -37,13 +37,13 @@ export const namedSoulOf = ({ soulText, name }: Identity): NamedSoul => ({ soul:
 const keepReplacedMs = 86_400_000;
 const maxReplaced = 50;
 
-/** The souls that were replaced in the last day, the newest one first. Deletes older ones. */
+/** The souls that were replaced in the last day or are pinned, the newest one first. Deletes all others. */
 export async function recentlyReplaced(
   store: SoulStore,
   nowMs: number,
 ): Promise<readonly ReplacedSoul[]> {
-  const isRecent = ({ replacedAtMs }: ReplacedSoul): boolean =>
-    Math.abs(nowMs - replacedAtMs) < keepReplacedMs;
+  const isRecent = ({ replacedAtMs, isPinned }: ReplacedSoul): boolean =>
+    isPinned || Math.abs(nowMs - replacedAtMs) < keepReplacedMs;
   const replaced = await store.readReplaced();
   if (!replaced.every(isRecent)) await store.changeReplaced((all) => all.filter(isRecent));
   return replaced.filter(isRecent);
@@ -61,11 +61,14 @@ export async function keepReplaced(
   if (recent.filter((one) => isOther(one) && !isSameSoul(one, next)).length >= maxReplaced) {
     return refuse(texts.host.tooManyReplaced(maxReplaced));
   }
-  await store.changeReplaced((all) => [replaced, ...all.filter(isOther)]);
+  const isPinned = recent.some((soul) => soul.isPinned && !isOther(soul));
+  const entry = { ...replaced, ...(isPinned && { isPinned }) };
+  await store.changeReplaced((all) => [entry, ...all.filter(isOther)]);
   return accept(undefined);
 }
 
 export const isSameIdentity = (a: Identity, b: Identity): boolean =>
   isSameSoul(namedSoulOf(a), namedSoulOf(b));
 
-const isSameSoul = (a: NamedSoul, b: NamedSoul): boolean => a.soul === b.soul && a.name === b.name;
+export const isSameSoul = (a: NamedSoul, b: NamedSoul): boolean =>
+  a.soul === b.soul && a.name === b.name;

@@ -52,7 +52,7 @@ export interface OutboxParts {
   reachesOthers(): Promise<boolean>;
 }
 
-const outboxKey = "unsent postcards";
+export const outboxKey = "unsent postcards";
 const maxKept = 10;
 const offlinePauseMs = 3000;
 /** A nara says hey_there within five seconds. Before that, the last carrier would not find the way home. */
@@ -68,6 +68,14 @@ const unsentPostcards = v.object({
   /** All others. They cannot come home after a restart. */
   left: v.optional(v.array(v.string()), []),
 });
+
+/** Joins two stored outboxes. The user decides whether to send the postcards of the second one. */
+export function mergeStoredOutboxes(first: unknown, second: unknown): unknown {
+  const [a, b] = [v.safeParse(unsentPostcards, first), v.safeParse(unsentPostcards, second)];
+  if (!a.success || !b.success) return a.success ? first : second;
+  const left = new Set([...a.output.left, ...b.output.left, ...b.output.messages]);
+  return { ...a.output, left: [...left].filter((text) => !a.output.messages.includes(text)) };
+}
 
 export function createOutbox(parts: OutboxParts): Outbox {
   const { nara, identity, values, clock, texts } = parts;

@@ -25,6 +25,8 @@ export interface ReplacedSoul extends NamedSoul {
   /** Those of the nara that was replaced. */
   readonly settings: Settings;
   readonly replacedAtMs: number;
+  /** It does not expire, because a change of domain has displaced it and not the user. */
+  readonly isPinned?: boolean;
 }
 
 /** The promises never reject. The state of the storage says whether what was written will last. */
@@ -53,6 +55,7 @@ const replacedSoul = v.object({
   ...namedSoul.entries,
   settings: v.optional(v.unknown()),
   replacedAtMs: v.number(),
+  isPinned: v.exactOptional(v.boolean()),
 });
 
 export function createSoulStore(storage: HostStorage, texts: CurrentTexts): SoulStore {

@@ -69,6 +69,7 @@ export const name = {
   aboutReplaced:
     "You have a day to bring back a nara you replaced here, without its memories. If it's open on another device, it'll close there.",
   bringBack: (name: string) => `Bring back ${name}`,
+  pinned: "stays on this device until you sign out",
   replacedWhen: (ago: string) => `replaced ${ago}`,
 };
 

@@ -68,6 +68,7 @@ export const name: typeof english.name = {
   aboutReplaced:
     "Tienes un día para recuperar a un nara que hayas reemplazado aquí, aunque sin sus recuerdos. Si está abierto en otro dispositivo, allí se cerrará.",
   bringBack: (name) => `Recuperar a ${name}`,
+  pinned: "se queda en este dispositivo hasta que cierres sesión",
   replacedWhen: (ago) => `reemplazado ${ago}`,
 };
 

@@ -214,7 +214,7 @@ export const optionTable = {
     value: "URL",
     preset: "",
     isList: true,
-    help: "URLs at which browsers open this server, if not by its own names: https://nara.example; with commas",
+    help: "URLs at which browsers open this server, if not by its own names: https://nara.example; with commas; visitors of other domains move to the first one",
     schema: origins,
   },
   origin: {

@@ -13,6 +13,8 @@ import { serveStatic } from "hono/serve-static";
 import { LRUCache } from "lru-cache";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { type View, viewAt } from "../../shared/addresses.ts";
+import { type DomainChange, handoverPath } from "../../shared/domain-change.ts";
+import { withDomainChange } from "./domain-change.ts";
 import { viewInPreview, withLinkPreview } from "./link-preview.ts";
 import { answerOembed } from "./oembed.ts";
 import { type PageKind, pageHeaders } from "./page-headers.ts";
@@ -51,10 +53,11 @@ export function createStaticPages(
   folder: string,
   publicUrl: string | undefined,
   embedOn: readonly string[],
+  domainChange: DomainChange | undefined,
 ): Outcome<Hono> {
   const indexFile = join(folder, "index.html");
   if (!existsSync(indexFile)) return refuse(`the page is not built: ${folder} has no index.html`);
-  const indexHtml = readFileSync(indexFile, "utf8");
+  const indexHtml = withDomainChange(readFileSync(indexFile, "utf8"), domainChange);
   const files = new Map(readFiles(folder));
   const headers = pageHeaders(indexHtml, embedOn);
   const originOf = (request: HonoRequest): string => publicUrl ?? calledOrigin(request);
@@ -77,6 +80,11 @@ export function createStaticPages(
     if (view === undefined) return next();
     return serve(() => pageOf(view, originOf(context.req)), "index.html")(context, next);
   });
+  const handoverPage = stored(Buffer.from(indexHtml));
+  app.get(
+    handoverPath,
+    serve(() => handoverPage, "index.html"),
+  );
   const fileNamed = (name: string): StoredFile | undefined => files.get(name);
   app.get("/embed/:name", serve(fileNamed, "embed.html"));
   app.get("/village/:name", serve(fileNamed, "village.html"));

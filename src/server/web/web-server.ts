@@ -9,6 +9,7 @@ import { messageBounds } from "../../adapters/plaza/message-bounds.ts";
 import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
 import { copyText } from "../../nara/codec/json-reader.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
+import type { DomainChange } from "../../shared/domain-change.ts";
 import { type StrangerPolicy, strangerPolicyHeader } from "../../shared/stranger-policy.ts";
 import { maxFrameBytes } from "../../tunnel/frames.ts";
 import { firstVillage, noMeshReason, tunnelProtocol } from "../../tunnel/handshake.ts";
@@ -27,6 +28,7 @@ import type { Sources } from "../entry/sources.ts";
 import type { VillageId } from "../plaza/village-id.ts";
 import type { Store } from "../store/store.ts";
 import { createCards } from "./cards.ts";
+import { createDomainChangeRoutes } from "./domain-change.ts";
 import { createEmbedNews } from "./embed-news.ts";
 import { createPatRoute, type PatCounter } from "./pats.ts";
 import { createRecoveryRoutes } from "./recovery-routes.ts";
@@ -39,6 +41,7 @@ export interface WebServerParts extends ServerContext {
   readonly rules: RequestRules;
   readonly store: Store;
   readonly pages: Hono;
+  readonly domainChange: DomainChange | undefined;
   readonly pats: PatCounter;
   readonly strangers: StrangerPolicy;
   /** With it, the server uses HTTPS. */
@@ -122,6 +125,7 @@ function createRoutes(parts: WebServerParts): WebRoutes {
   routes.route("/", createEmbedNews(parts));
   routes.route("/", createPatRoute(parts));
   routes.route("/", createRendezvous(parts));
+  routes.route("/", createDomainChangeRoutes(parts.domainChange));
   routes.route("/", createRecoveryRoutes(parts.store));
   routes.route("/", createCards(parts));
   routes.route("/", parts.pages);

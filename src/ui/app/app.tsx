@@ -12,6 +12,7 @@ import { InTurn } from "../components/in-turn.tsx";
 import { Part } from "../components/part.tsx";
 import { clearOnSignOut } from "../features/devices/clear-on-sign-out.ts";
 import { createTakeOver } from "../features/devices/take-over.ts";
+import { AfterNaraChoice } from "../features/handover/handover-hooks.tsx";
 import { guardNote } from "../features/notebook/guard-note.ts";
 import { loadLater } from "./load-later.tsx";
 import { Views } from "./views.tsx";
@@ -62,7 +63,9 @@ const Screen = () => {
     <Switch
       fallback={
         <InTurn isFirst fallback={waking}>
-          <Views fallback={waking} />
+          <AfterNaraChoice>
+            <Views fallback={waking} />
+          </AfterNaraChoice>
         </InTurn>
       }
     >

@@ -1,6 +1,7 @@
 /** Entry of the page: connects to the host and renders the page. */
 import { createRoot } from "solid-js";
 import { render } from "solid-js/web";
+import { handoverPath } from "../../shared/domain-change.ts";
 import { findInvitationCode, withDecodedHash } from "../../shared/invitation-code.ts";
 import { connectToHost } from "../../worker/connect.ts";
 import { ownWorker } from "../../worker/worker-names.ts";
@@ -9,6 +10,7 @@ import { readLastLooks } from "../base/last-looks.ts";
 import { preferredLanguage, translateDocument } from "../base/page-language.ts";
 import { createPageValues } from "../base/page-values.ts";
 import { isSignInAddress } from "../features/devices/sign-in-link.ts";
+import { leaveRetiredOrigin, startHandoverPage } from "../features/handover/handover-hooks.tsx";
 import { App } from "./app.tsx";
 
 const address = withDecodedHash(location.href);
@@ -25,8 +27,10 @@ void translateDocument(window, preferredLanguage(window)).then(async (catalogue)
   const root = document.getElementById("page");
   if (root === null) return;
   const { language } = catalogue;
+  if (location.pathname === handoverPath) return startHandoverPage(root, language);
   const bringsNara = isSignInAddress() || isIosApp(window);
   const hasNara = readLastLooks(createPageValues(window)) !== undefined;
+  if (await leaveRetiredOrigin(!hasNara || isSignInAddress())) return;
   if (!hasNara && !isIosApp(window) && isInAppBrowser(navigator.userAgent)) {
     // If the script fails to load, the nara is born here.
     const screen = await import("./in-app-browser.tsx").catch(() => undefined);

@@ -1,6 +1,7 @@
 /** Small texts that a page keeps in local storage. Nothing here throws, whatever the browser forbids. */
 export interface PageValues {
   read(name: string): string | undefined;
+  readAll(): Readonly<Record<string, string>>;
   /** Undefined deletes it. @returns false if storage is denied or full */
   write(name: string, text: string | undefined): boolean;
   /** Writes all that was stored when this page opened, and its changes, after the browser has deleted it. */
@@ -14,17 +15,16 @@ const prefix = "nara-tab:";
 export function createPageValues(page: {
   readonly localStorage: Pick<Storage, "getItem" | "setItem" | "removeItem">;
 }): PageValues {
-  const seen = new Map<string, string | undefined>();
-  const readAll = (): void => {
+  const readAll: PageValues["readAll"] = () => {
     try {
-      for (const [key, text] of Object.entries(page.localStorage)) {
-        if (key.startsWith(prefix)) seen.set(key.slice(prefix.length), String(text));
-      }
+      const own = Object.entries(page.localStorage).filter(([key]) => key.startsWith(prefix));
+      return Object.fromEntries(own.map(([key, text]) => [key.slice(prefix.length), String(text)]));
     } catch {
       // Storage is denied, so nothing is stored.
+      return {};
     }
   };
-  readAll();
+  const seen = new Map<string, string | undefined>(Object.entries(readAll()));
   const write: PageValues["write"] = (name, text) => {
     seen.set(name, text);
     try {
@@ -43,10 +43,11 @@ export function createPageValues(page: {
         return undefined;
       }
     },
+    readAll,
     write,
     clearExcept(names) {
-      readAll();
-      for (const name of seen.keys()) if (!names.includes(name)) write(name, undefined);
+      for (const name of [...seen.keys(), ...Object.keys(readAll())])
+        if (!names.includes(name)) write(name, undefined);
     },
     storeAgain() {
       for (const [name, text] of seen) write(name, text);

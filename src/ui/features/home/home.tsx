@@ -4,6 +4,7 @@ import { Link, useViews } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
 import { InTurn } from "../../components/in-turn.tsx";
 import { Requests } from "../friends/requests.tsx";
+import { MovedNoticeSlot } from "../handover/handover-hooks.tsx";
 import { LetterCard } from "../post/letters/unread-letters.tsx";
 import { PresentAtDoor } from "../residents/residents.tsx";
 import { AuraCard } from "./aura.tsx";
@@ -59,6 +60,7 @@ export const Home = () => {
               </p>
             </Show>
             <Requests requests={client.view.friends.requests.slice(-1)} />
+            <MovedNoticeSlot />
             <UndoNotice />
             <div class="offers">
               <NotificationOffer />

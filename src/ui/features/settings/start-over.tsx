@@ -87,7 +87,9 @@ export const ReplacedNaras = (props: { readonly onDone?: () => void }) => {
   return (
     <Show when={replaced()?.length}>
       <section class="found" aria-label={texts.replacedNaras}>
-        <p>{texts.aboutReplaced}</p>
+        <Show when={replaced()?.some(({ isPinned }) => !isPinned)}>
+          <p>{texts.aboutReplaced}</p>
+        </Show>
         <NoteLossWarning />
         <FriendsStayWarning />
         <For each={replaced()}>
@@ -98,7 +100,11 @@ export const ReplacedNaras = (props: { readonly onDone?: () => void }) => {
                 <button type="button" disabled={answer.busy()} onClick={() => bringBack(nara.id)}>
                   {texts.bringBack(nara.name)}
                 </button>
-                <small>{texts.replacedWhen(timeAgo(now(), nara.replacedAtMs))}</small>
+                <small>
+                  {nara.isPinned
+                    ? texts.pinned
+                    : texts.replacedWhen(timeAgo(now(), nara.replacedAtMs))}
+                </small>
               </span>
             </p>
           )}

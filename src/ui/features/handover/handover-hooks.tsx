@@ -1,0 +1,94 @@
+/** The part of a change of domain that every page has. It loads the rest (handover.tsx) on demand. */
+import { createSignal, type JSX, Show } from "solid-js";
+import type { Language } from "../../../locales/languages.ts";
+import {
+  type DomainChange,
+  domainChangePath,
+  handoverUrl,
+  parseDomainChange,
+} from "../../../shared/domain-change.ts";
+import { keepTrying } from "../../../shared/keep-trying.ts";
+import { fetchText } from "../../../worker/devices/fetch-text.ts";
+import { hasServer } from "../../../worker/static-host.ts";
+import { usePage } from "../../base/page-context.ts";
+import { loadOnDemand } from "../../components/on-demand.ts";
+import {
+  conflictValue,
+  createSessionValues,
+  noticeValue,
+  readDomainChange,
+  stayValue,
+} from "./handover-state.ts";
+
+/**
+ * Checks now, and whenever the page becomes visible, because apps and tabs are often only resumed.
+ *
+ * @param mustWait the page must not start before a cached app has asked the server, because it would
+ *   create a nara or use up a link code. Otherwise the request does not delay the start.
+ * @returns true if the page is leaving
+ */
+export async function leaveRetiredOrigin(mustWait: boolean): Promise<boolean> {
+  if (!hasServer || createSessionValues().read(stayValue) !== undefined) return false;
+  const leave = (change: DomainChange | undefined, path: string): boolean => {
+    if (!change?.retired.includes(location.origin)) return false;
+    location.replace(handoverUrl(location.origin, { path }));
+    return true;
+  };
+  const askServer = async (path: string): Promise<boolean> =>
+    leave(parseDomainChange((await fetchText(domainChangePath.slice(1)))?.text ?? ""), path);
+  const currentPath = (): string => location.pathname + location.search + location.hash;
+
+  if (leave(readDomainChange(), currentPath())) return true;
+  document.addEventListener("visibilitychange", () => {
+    if (document.visibilityState === "visible") void askServer(currentPath());
+  });
+  if (!navigator.serviceWorker?.controller) return false;
+  const isLeaving = askServer(currentPath());
+  return mustWait && isLeaving;
+}
+
+const loadHandover = () => import("./handover.tsx");
+
+export async function startHandoverPage(root: HTMLElement, language: Language): Promise<void> {
+  const loaded = await keepTrying(loadHandover, new AbortController().signal);
+  await loaded?.runHandoverPage(root, language);
+}
+
+/** Shows its children once the user has chosen a nara, so that the right one opens the link. */
+export const AfterNaraChoice = (props: { readonly children: JSX.Element }) => {
+  const [arrivedId, onDone] = usePendingValue(conflictValue);
+  return (
+    <Show when={arrivedId()} keyed fallback={props.children}>
+      {(id) => (
+        <OnDemand show={({ ChooseNara }) => <ChooseNara arrivedId={id} onDone={onDone} />} />
+      )}
+    </Show>
+  );
+};
+
+export const MovedNoticeSlot = () => {
+  const [isPending, onDone] = usePendingValue(noticeValue);
+  return (
+    <Show when={isPending()}>
+      <OnDemand show={({ MovedNotice }) => <MovedNotice onDone={onDone} />} />
+    </Show>
+  );
+};
+
+const OnDemand = (props: {
+  show(views: Awaited<ReturnType<typeof loadHandover>>): JSX.Element;
+}) => {
+  const views = loadOnDemand(loadHandover);
+  return (
+    <Show when={views()} keyed>
+      {(loaded) => props.show(loaded)}
+    </Show>
+  );
+};
+
+/** A page value, and the function that deletes it. */
+function usePendingValue(name: string) {
+  const { values } = usePage();
+  const [value, setValue] = createSignal(values.read(name));
+  return [value, () => void values.write(name, setValue(undefined))] as const;
+}

@@ -1,0 +1,184 @@
+import { expect, test } from "vitest";
+import { createSystemRandom } from "../../adapters/random.ts";
+import { accept, refuse } from "../../nara/base/outcome.ts";
+import { english } from "../../nara/base/texts.ts";
+import { type Identity, mintIdentity } from "../../nara/identity/identity.ts";
+import { createRecord } from "../../nara/user-data/records.ts";
+import { handoverUrl, parseHandoverFragment } from "../../shared/domain-change.ts";
+import { keepReplaced, namedSoulOf, recentlyReplaced } from "../identities.ts";
+import { parseSettings } from "../settings.ts";
+import { createSoulStore } from "../soul-store.ts";
+import { createHostStorage } from "../storage.ts";
+import { createMemoryValues } from "../testing/memory-values.ts";
+import { type HandoverStep, stepHandover } from "./handover.ts";
+import { createOriginData } from "./origin-data.ts";
+
+const [oldUrl, newUrl] = ["https://old.example", "https://new.example"];
+const change = { current: newUrl, retired: [oldUrl] };
+const path = "/accept?from=mail#code";
+const start = handoverUrl(oldUrl, { path });
+const random = createSystemRandom();
+const [alice, bob] = [mintIdentity(random.bytes(32)), mintIdentity(random.bytes(32))];
+
+type Entries = Record<string, unknown>;
+
+const record = (id: string, text: string, atMs = 1): Entries => ({
+  [`data of KEY record notes/${id}`]: JSON.stringify(createRecord(`notes/${id}`, text, atMs)),
+});
+const largeAlbum: Entries = Object.fromEntries(
+  Array.from({ length: 30 }, (_, id) => Object.entries(record(`${id}`, "é".repeat(20_000)))).flat(),
+);
+const withAlice = (entries: Entries = record("1", "hello")) => ({
+  soul: namedSoulOf(alice),
+  ...entries,
+});
+
+function createOrigin(entries: Entries) {
+  const database = createMemoryValues(entries);
+  const jar: { cookie?: Identity | undefined; isOffline?: boolean } = {};
+  const cookie = {
+    restore: async () => (jar.isOffline ? refuse("unavailable" as const) : accept(jar.cookie)),
+    async remove() {
+      jar.cookie = undefined;
+      return true;
+    },
+  };
+  const data = createOriginData({ database, cookie, nowMs: () => 0 });
+  return { database, jar, data, contents: () => Object.fromEntries(database.stored) };
+}
+
+/** A browser with one tab. */
+function createBrowser(atOld: Entries, atNew: Entries = {}) {
+  const [old, current] = [createOrigin(atOld), createOrigin(atNew)];
+  const steps: HandoverStep[] = [];
+  let secret: string | undefined;
+
+  /** Follows the handover, and returns the URL at which it has stopped. */
+  const open = async (url: string, maxSteps = 100): Promise<string> => {
+    const { origin, pathname, hash: fragment } = new URL(url);
+    if (pathname !== "/handover" || maxSteps === 0) return url;
+    const { data } = origin === oldUrl ? old : current;
+    const input = { change, origin, fragment, secret, pageValues: {} };
+    const step = await stepHandover({ data, random }, input);
+    if (!step.ok) throw new Error(step.refusal);
+    steps.push(step.value);
+    if (step.value.effect === "store-secret") secret = step.value.secret;
+    return open(step.value.url, maxSteps - 1);
+  };
+  return { old, current, steps, open };
+}
+
+test("a large album moves in URLs that every browser accepts, and that reveal nothing", async () => {
+  const entries = withAlice({ ...largeAlbum, settings: { transport: "plaza" } });
+  const browser = createBrowser({ ...entries, "data of KEY local push": "{}" });
+  expect(await browser.open(start)).toBe(newUrl + path);
+  expect(browser.current.contents()).toEqual(entries);
+  expect(browser.old.contents()).toEqual({});
+  for (const { url } of browser.steps) {
+    expect(url.length).toBeLessThan(512 * 1024);
+    expect(url).not.toContain(alice.soulText);
+    expect(url).not.toContain("notes");
+  }
+});
+
+test("a visitor without a nara goes straight to the new domain", async () => {
+  const browser = createBrowser({});
+  expect(await browser.open(start, 1)).toBe(newUrl + path);
+  expect([browser.old.contents(), browser.current.contents()]).toEqual([{}, {}]);
+});
+
+test("a nara that has only its cookie moves once the server is reachable", async () => {
+  const browser = createBrowser({});
+  Object.assign(browser.old.jar, { cookie: alice, isOffline: true });
+  await expect(browser.open(start)).rejects.toThrow("unreachable");
+  browser.old.jar.isOffline = false;
+  await browser.open(start);
+  expect(browser.current.contents()).toEqual(withAlice({}));
+  expect(browser.old.jar.cookie).toBeUndefined();
+});
+
+test.each([1, 2, 3, 4, 5])("a handover that ends after %i steps can be repeated", async (steps) => {
+  const browser = createBrowser(withAlice());
+  await browser.open(start, steps);
+  await browser.open(start);
+  expect([browser.old.contents(), browser.current.contents()]).toEqual([{}, withAlice()]);
+});
+
+test("a nara does not start with a part of its data", async () => {
+  const browser = createBrowser(withAlice(largeAlbum));
+  await browser.open(start, 4);
+  expect(browser.current.contents()).not.toEqual({});
+  expect(browser.current.contents()).not.toHaveProperty("soul");
+});
+
+test("what another tab writes during the handover moves too", async () => {
+  const browser = createBrowser(withAlice());
+  const acknowledgement = await browser.open(start, 4);
+  await browser.old.database.write(Object.entries(record("1", "changed", 2)));
+  await browser.open(acknowledgement);
+  expect(browser.current.contents()).toEqual(withAlice(record("1", "changed", 2)));
+});
+
+test("nothing is deleted if the new domain cannot store it", async () => {
+  const browser = createBrowser(withAlice());
+  browser.current.database.failWith("QuotaExceededError");
+  await expect(browser.open(start)).rejects.toThrow("Quota");
+  expect(browser.old.contents()).toEqual(withAlice());
+});
+
+test("the same nara at both domains keeps the later version of each record, and all postcards", async () => {
+  const outbox = (messages: string[], left: string[] = []) => ({
+    "unsent postcards": { naraId: alice.id, messages, left },
+  });
+  const browser = createBrowser(
+    withAlice({ ...record("1", "later", 2), ...record("2", "earlier"), ...outbox(["old"]) }),
+    withAlice({ ...record("1", "earlier"), ...record("2", "later", 2), ...outbox(["new"]) }),
+  );
+  await browser.open(start);
+  expect(browser.current.contents()).toEqual(
+    withAlice({
+      ...record("1", "later", 2),
+      ...record("2", "later", 2),
+      ...outbox(["new"], ["old"]),
+    }),
+  );
+});
+
+test("a different nara at the new domain stays, and neither of the two expires", async () => {
+  const browser = createBrowser(withAlice());
+  browser.current.jar.cookie = bob;
+  await browser.open(start);
+  expect(browser.steps).toContainEqual(expect.objectContaining({ conflictId: alice.id }));
+  expect(browser.current.contents()).toMatchObject({ ...withAlice(), soul: namedSoulOf(bob) });
+
+  const store = createSoulStore(createHostStorage(browser.current.database), () => english);
+  const replacedBob = { ...namedSoulOf(bob), settings: parseSettings({}), replacedAtMs: 1 };
+  await keepReplaced(store, replacedBob, namedSoulOf(alice), english);
+  const nextYear = await recentlyReplaced(store, 365 * 86_400_000);
+  expect(nextYear.map(({ name }) => name)).toEqual([bob.name, alice.name]);
+});
+
+test("a website cannot plant its soul with a chunk from its own handover", async () => {
+  const planted = await createBrowser({ soul: namedSoulOf(bob) }).open(start, 3);
+  const victim = createBrowser(withAlice());
+  await expect(victim.open(planted)).rejects.toThrow("not for this tab");
+  await victim.open(start, 2);
+  await expect(victim.open(planted)).rejects.toThrow("not for this tab");
+  expect(victim.current.contents()).toEqual({});
+});
+
+test("forged messages neither delete a nara nor lead to another website", async () => {
+  const attacker = createBrowser({ soul: namedSoulOf(bob), ...record("1", "hello") });
+  const urls = [await attacker.open(start, 1), await attacker.open(start, 2)];
+  urls.push(await attacker.open(start, 4));
+  for (const url of urls) {
+    const fragment = parseHandoverFragment(new URL(url).hash);
+    for (const origin of [oldUrl, newUrl]) {
+      const victim = createBrowser(withAlice());
+      const forged = { ...fragment, from: "https://evil.example", path: "@evil.example" };
+      const next = await victim.open(handoverUrl(origin, forged), 1);
+      expect(new URL(next).origin).toBe(newUrl);
+      expect(victim.old.contents()).toEqual(withAlice());
+    }
+  }
+});
