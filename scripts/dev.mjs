@@ -35,6 +35,7 @@ const page = await createServer({
       "/rendezvous": target,
       "/recovery/": target,
       "/card": target,
+      "/operator.json": target,
       "/embed": target,
       "/oembed": target,
       // Villages use the built page.

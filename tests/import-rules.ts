@@ -103,6 +103,7 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "styles",
     "base",
     "components",
+    "features/moderation",
     "features/residents",
     "features/notebook",
     "features/game",

@@ -17,7 +17,7 @@ import { createContext } from "./base/context.ts";
 import type { MetricsSample } from "./base/metrics.ts";
 import { createCensus } from "./cluster/census.ts";
 import { openCluster } from "./cluster/cluster.ts";
-import { watchBlocklist } from "./entry/blocklist.ts";
+import { openBlocklist } from "./entry/blocklist.ts";
 import { readCertificate, renewCertificate } from "./entry/certificate.ts";
 import { hostAndPort, listenOn } from "./entry/listen.ts";
 import { createRequestRules } from "./entry/request-rules.ts";
@@ -126,7 +126,7 @@ async function startParts(
   atStop(souls.release);
 
   // Who may come in, and how much.
-  const blocklist = watchBlocklist(options.blocklist, log);
+  const blocklist = await openBlocklist({ store, bus, log }, options);
   atStop(blocklist.stop);
   const trustedProxies = options.trustProxy;
   const { maxTableBytes } = store;
@@ -236,6 +236,7 @@ async function startParts(
     domainChange,
     pats,
     strangers: options.strangers,
+    operator: { contact: options.contact, termsUrl: options.termsUrl },
     tls: certificate?.secureContext,
     admitToPlaza: villages.admit,
     admitTunnel: relay?.admit,

@@ -10,6 +10,7 @@ export const addresses = {
   neighbours: "/neighbours",
   nara: "/nara/:subject",
   game: "/nara/:subject/game",
+  report: "/nara/:subject/report",
   invite: "/invite",
   accept: "/accept",
   event: "/event/:subject",

@@ -6,8 +6,8 @@ import { createNara } from "../../src/index.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { openWebPushClient } from "../../src/server/api/web-push-client.ts";
 import { createMetrics } from "../../src/server/base/metrics.ts";
-import { watchBlocklist } from "../../src/server/entry/blocklist.ts";
 import { createSources } from "../../src/server/entry/sources.ts";
+import { emptyBlocklist } from "../../src/server/entry/testing.ts";
 import { createOpenInternet } from "../../src/server/relay/open-internet.ts";
 import { createPushEgress } from "../../src/server/relay/push-egress.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
@@ -28,7 +28,7 @@ async function start({ isListed = true, addresses = ["127.0.0.1"] } = {}) {
     resolve,
     sources: createSources({
       ...{ clock: createSystemClock(), metrics, warn() {}, trustedProxies: [] },
-      blocklist: watchBlocklist(undefined, () => {}),
+      blocklist: emptyBlocklist,
     }),
     allowed: { authorities: isListed ? [service.host] : [], ranges: [] },
     openInternet: createOpenInternet({ nowMs: () => 0, publicHosts: [], resolve }),

@@ -2,8 +2,9 @@
 
 import { createListeners } from "../../src/nara/base/listeners.ts";
 import { refuse } from "../../src/nara/base/outcome.ts";
-import type { Clock } from "../../src/nara/base/ports.ts";
 import type { ServerApi } from "../../src/nara/base/server-api.ts";
+import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
+import type { VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { type ApiDeps, createApi } from "../../src/server/api/api.ts";
 import type { ApiCaller } from "../../src/server/api/handler.ts";
 import { createMetrics } from "../../src/server/base/metrics.ts";
@@ -12,6 +13,7 @@ import { createMemoryBus } from "../../src/server/cluster/memory-bus.ts";
 import { createNameOwners } from "../../src/server/relay/names.ts";
 import { createDailyQuota } from "../../src/server/store/daily-quota.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
+import { realCrypto } from "./network.ts";
 
 export interface MemoryConnection extends ServerApi {
   /** Claims the name, as a handshake does, and connects if it is granted. */
@@ -25,7 +27,7 @@ export interface MemoryServerOptions extends Partial<ApiDeps> {
   readonly latencyMs?: number;
 }
 
-export function createMemoryServer(clock: Clock, options: MemoryServerOptions = {}) {
+export function createMemoryServer(clock: VirtualClock, options: MemoryServerOptions = {}) {
   const { store = createMemoryStore(clock), latencyMs } = options;
   const unknown = async () => undefined;
   const names = createNameOwners({
@@ -39,6 +41,8 @@ export function createMemoryServer(clock: Clock, options: MemoryServerOptions = 
     clock,
     bus: createMemoryBus(),
     metrics: createMetrics(),
+    crypto: createAwaitedCrypto(realCrypto, clock),
+    log: () => {},
     isSyncEnabled: true,
     ownerOf: names.ownerOf,
     lookUp: unknown,

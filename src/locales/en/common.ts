@@ -68,6 +68,7 @@ export const titles = {
     neighbours: () => "Neighbours",
     nara: (name) => name,
     game: (name) => `Game with ${name}`,
+    report: (name) => `Block or report ${name}`,
     invite: () => "Invite a friend",
     accept: () => "Friend invitation",
     event: () => "Event",

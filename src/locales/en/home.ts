@@ -109,6 +109,8 @@ export const notices = {
   noConnection: "No connection.",
   refused: (untranslatedDetail: string) =>
     `The server refused the connection: ${untranslatedDetail.replace(/\.$/, "")}.`,
+  blocked: (contact: string | undefined) =>
+    `You've been blocked from this site.${contact ? ` If you think this is a mistake, contact ${contact}` : ""}`,
   failedPostcard: "One of your postcards hasn't come back.",
   offlineOnPurpose: "You can reconnect it in Under the hood.",
   nextTryIn: (offlineMs: number, waitMs: number) =>

@@ -69,7 +69,7 @@ export const about = {
     {
       question: "Who can read my letters?",
       answer:
-        "You and your friend. The server only stores them encrypted. With sync on, a cookie brings your nara back if the browser deletes it. That cookie's secret passes through the server, so you do have to trust whoever runs this site.",
+        "You and your friend, unless one of you reports a letter. The server only stores them encrypted. With sync on, a cookie brings your nara back if the browser deletes it. That cookie's secret passes through the server, so you do have to trust whoever runs this site.",
     },
   ],
   cannotInstall:

@@ -219,6 +219,12 @@ export const friends = {
   tooManyInvitations: (most: number) => `You have ${most} pending invitations. Withdraw one first.`,
   tooManyBlocked: (most: number) => `You've blocked ${most} naras. Unblock one first.`,
   friendIsBlocked: "You've blocked this friend. Unblock them first.",
+  reportErrors: {
+    unavailable: "Can't reach the server, so your report wasn't sent. Try again in a moment.",
+    quota: "The server can't take any more reports today. Try again tomorrow.",
+    unsupported: "This site doesn't take reports.",
+    invalid: "This item can no longer be reported.",
+  },
   tooManyRequests: (name: string) =>
     `${name} has too many friend requests waiting. Try again later, or send an invitation link.`,
   unknownInvitation:

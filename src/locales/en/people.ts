@@ -83,3 +83,32 @@ export const friendship = {
   confirmRemove: "Remove and delete letters",
   removed: "You're no longer friends.",
 };
+
+/** Blocking, reporting, and the operator. */
+export const moderation = {
+  blockOrReport: "Block or report",
+  blockHelp:
+    "Blocking stops their letters, postcards and friend requests. They aren't notified, and you can unblock them in Settings.",
+  report: "Report",
+  titles: {
+    letter: "Report this letter",
+    postcard: "Report this postcard",
+    profile: "Report this profile",
+  },
+  disclosures: {
+    letter:
+      "Whoever runs this site will see this letter, who wrote it, and your nara's name. Your other letters stay private. The sender isn't notified.",
+    postcard:
+      "Whoever runs this site will see this postcard, who sent it, and your nara's name. The sender isn't notified.",
+    profile:
+      "Whoever runs this site will see this nara's name and nickname, and your nara's name. Its owner isn't notified.",
+  },
+  comment: "What's wrong? (optional)",
+  send: "Send report",
+  sending: "Sending…",
+  sent: "Thanks. Your report has been sent.",
+  gone: "This item can no longer be reported.",
+  operator: "Who runs this site?",
+  contact: "Contact:",
+  terms: "Terms of use",
+};

@@ -73,6 +73,7 @@ export const titles: typeof english.titles = {
     neighbours: () => "Vecinos",
     nara: (name) => name,
     game: (name) => `Partida con ${name}`,
+    report: (name) => `Bloquear o denunciar a ${name}`,
     invite: () => "Invitar a alguien",
     accept: () => "Invitación de amistad",
     event: () => "Evento",

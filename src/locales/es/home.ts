@@ -101,6 +101,8 @@ export const notices: typeof english.notices = {
   noConnection: "Sin conexión.",
   refused: () =>
     "El servidor ha rechazado la conexión. Puede que haya demasiados naras aquí o en tu red.",
+  blocked: (contact) =>
+    `Se te ha bloqueado el acceso a este sitio.${contact ? ` Si crees que es un error, contacta con ${contact}` : ""}`,
   failedPostcard: "Una de tus postales no ha vuelto.",
   offlineOnPurpose: "Puedes volver a conectarlo en «Entre bastidores».",
   nextTryIn: (offlineMs, waitMs) =>

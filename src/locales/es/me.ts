@@ -65,7 +65,7 @@ export const about: typeof english.about = {
     {
       question: "¿Quién puede leer mis cartas?",
       answer:
-        "Tú y quien las recibe. El servidor solo las guarda cifradas. Con la sincronización activada, una cookie recupera a tu nara si el navegador lo borra. El secreto de esa cookie pasa por el servidor, así que tienes que confiar en quien administra este sitio.",
+        "Tú y quien las recibe, salvo que se denuncie una carta. El servidor solo las guarda cifradas. Con la sincronización activada, una cookie recupera a tu nara si el navegador lo borra. El secreto de esa cookie pasa por el servidor, así que tienes que confiar en quien administra este sitio.",
     },
   ],
   cannotInstall:

@@ -196,6 +196,13 @@ export const friends: typeof english.friends = {
   tooManyInvitations: (most) => `Tienes ${most} invitaciones pendientes. Retira alguna primero.`,
   tooManyBlocked: (most) => `Has bloqueado a ${most} naras. Desbloquea a uno primero.`,
   friendIsBlocked: "Has bloqueado a esta persona. Desbloquéala primero.",
+  reportErrors: {
+    unavailable:
+      "No hay conexión con el servidor y la denuncia no se ha enviado. Inténtalo en un momento.",
+    quota: "El servidor no admite más denuncias por hoy. Inténtalo mañana.",
+    unsupported: "Este sitio no admite denuncias.",
+    invalid: "Ya no se puede denunciar este contenido.",
+  },
   tooManyRequests: (name) =>
     `${name} tiene demasiadas solicitudes pendientes. Inténtalo más tarde o envíale una invitación.`,
   unknownInvitation:

@@ -80,3 +80,31 @@ export const friendship: typeof english.friendship = {
   confirmRemove: "Quitar y borrar las cartas",
   removed: "Ya no está entre tus amigos.",
 };
+
+export const moderation: typeof english.moderation = {
+  blockOrReport: "Bloquear o denunciar",
+  blockHelp:
+    "Dejarás de recibir sus cartas, postales y solicitudes. No se le avisará, y puedes quitar el bloqueo en Ajustes.",
+  report: "Denunciar",
+  titles: {
+    letter: "Denunciar esta carta",
+    postcard: "Denunciar esta postal",
+    profile: "Denunciar este perfil",
+  },
+  disclosures: {
+    letter:
+      "Quien administra este sitio verá esta carta, quién la escribió y el nombre de tu nara. Tus demás cartas seguirán siendo privadas. No se avisará al remitente.",
+    postcard:
+      "Quien administra este sitio verá esta postal, quién la envió y el nombre de tu nara. No se avisará al remitente.",
+    profile:
+      "Quien administra este sitio verá el nombre y el apodo de este nara, y el nombre del tuyo. No se avisará a la otra persona.",
+  },
+  comment: "¿Cuál es el problema? (opcional)",
+  send: "Enviar denuncia",
+  sending: "Enviando…",
+  sent: "Gracias. Tu denuncia se ha enviado.",
+  gone: "Ya no se puede denunciar este contenido.",
+  operator: "¿Quién administra este sitio?",
+  contact: "Contacto:",
+  terms: "Condiciones de uso",
+};

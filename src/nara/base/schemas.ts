@@ -24,3 +24,7 @@ export function parseJsonAs<Value>(
   const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), schema), json);
   return parsed.success ? parsed.output : undefined;
 }
+
+/** The content of a sealed box (runtime/airmail.ts), with its sender's signature in base64. */
+export const signedMailSchema = v.object({ text: v.string(), signature: v.string() });
+export type SignedMail = v.InferOutput<typeof signedMailSchema>;

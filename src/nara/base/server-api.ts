@@ -8,7 +8,13 @@
 import * as v from "valibot";
 import { maxWrappedSoulBytes } from "./limits.ts";
 import type { Outcome } from "./outcome.ts";
-import { keySchema, quietHoursSchema, timeSchema, tokenSchema } from "./schemas.ts";
+import {
+  keySchema,
+  quietHoursSchema,
+  signedMailSchema,
+  timeSchema,
+  tokenSchema,
+} from "./schemas.ts";
 
 export const apiLimits = {
   /** Base64 characters of one sealed mail: the longest letter plus the card of its sender. */
@@ -170,6 +176,25 @@ export const apiMethods = {
     }),
     /** `serverKey` is the VAPID public key. `error` says why `subscribe` will not be notified. */
     result: v.object({ serverKey: v.string(), error: v.optional(v.picklist(["gone", "quota"])) }),
+  },
+
+  /** Reports an item to the operator. The server verifies that `reported` has signed it. */
+  "report.send": {
+    params: v.object({
+      reported: v.object({ name: text(255), key: keySchema }),
+      item: v.variant("type", [
+        /** `text` is used only if the signature is missing or invalid. */
+        v.object({
+          type: v.literal("letter"),
+          text: v.string(),
+          signed: v.optional(signedMailSchema),
+        }),
+        v.object({ type: v.literal("postcard"), signedCard: v.string() }),
+        v.object({ type: v.literal("profile"), nickname: v.string() }),
+      ]),
+      comment: text(2000),
+    }),
+    result: empty,
   },
 
   /** Returns the keys for which these names are reserved, in any village. Free names are left out. */

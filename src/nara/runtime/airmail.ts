@@ -7,9 +7,11 @@
  * | sealed | the sender's key (32 bytes), the signature (64 bytes), and the text in UTF-8 (identity/hpke.ts) |
  *
  * The signature covers the receiver, so a receiver cannot pass a text on as if it were for another nara.
+ * It can prove to a third party what it has received, which abuse reports rely on.
  */
 import { concatBytes } from "@noble/hashes/utils.js";
 import type { Crypto, KeyPair } from "../base/ports.ts";
+import type { SignedMail } from "../base/schemas.ts";
 import { decodeBase64, encodeBase64 } from "../codec/base64.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import { sealFor } from "../identity/hpke.ts";
@@ -20,7 +22,9 @@ export interface Airmail {
   /** Undefined if the key is invalid. */
   seal(toKey: string, text: string): Promise<string | undefined>;
   /** Undefined if it is damaged, forged, or for another nara. */
-  open(sealed: string): Promise<{ readonly fromKey: string; readonly text: string } | undefined>;
+  open(
+    sealed: string,
+  ): Promise<{ readonly fromKey: string; readonly signed: SignedMail } | undefined>;
 }
 
 const keyBytes = 32;
@@ -43,11 +47,24 @@ export const createAirmail = (
   async open(sealed) {
     const plaintext = await vault.openFromOther(decodeBase64(sealed) ?? new Uint8Array());
     if (plaintext === undefined) return undefined;
-    const publicKey = plaintext.slice(0, keyBytes);
-    const text = fromUtf8(plaintext.subarray(headBytes));
-    const message = signedBytes(encodeBase64(keyPair.publicKey), text);
-    const signature = plaintext.slice(keyBytes, headBytes);
-    const [isValid] = await crypto.verify([{ publicKey, message, signature }]);
-    return isValid ? { fromKey: encodeBase64(publicKey), text } : undefined;
+    const fromKey = encodeBase64(plaintext.subarray(0, keyBytes));
+    const signed = {
+      text: fromUtf8(plaintext.subarray(headBytes)),
+      signature: encodeBase64(plaintext.subarray(keyBytes, headBytes)),
+    };
+    const isValid = await verifyAirmail(crypto, fromKey, encodeBase64(keyPair.publicKey), signed);
+    return isValid ? { fromKey, signed } : undefined;
   },
 });
+
+export async function verifyAirmail(
+  crypto: Pick<Crypto, "verify">,
+  fromKey: string,
+  toKey: string,
+  signed: SignedMail,
+): Promise<boolean> {
+  const [publicKey, signature] = [decodeBase64(fromKey), decodeBase64(signed.signature)];
+  if (publicKey === undefined || signature === undefined) return false;
+  const message = signedBytes(toKey, signed.text);
+  return (await crypto.verify([{ publicKey, message, signature }]))[0] === true;
+}

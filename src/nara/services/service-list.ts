@@ -4,6 +4,7 @@
  */
 
 import type { CommandsOf, ViewsOf } from "../runtime/service-api.ts";
+import { createAbuseReports } from "./abuse-reports/abuse-reports.ts";
 import { createAcquaintances } from "./acquaintances/acquaintances.ts";
 import { createBackup } from "./backup/backup.ts";
 import type { DreamsService } from "./dreams/dreams.ts";
@@ -41,6 +42,7 @@ export const listServices = (connected: {
     createPlant(),
     createAcquaintances(),
     createBackup(),
+    createAbuseReports(),
     createNotifications(),
     createRockPaperScissors(),
   ] as const;

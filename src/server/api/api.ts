@@ -14,10 +14,12 @@ import { createMailHandlers, type MailDeps } from "./mail.ts";
 import { createMailNotifications, type MailNotifications } from "./mail-notifications.ts";
 import { createRecoveryHandlers, recoveryTable } from "./recovery.ts";
 import { createRegistrar, type RegistrarDeps } from "./registrations.ts";
+import { createReportHandlers, type ReportDeps } from "./reports.ts";
 import { createSyncHandlers, renewSegments, segmentTables } from "./sync.ts";
 
 export interface ApiDeps
   extends DirectoryDeps,
+    Pick<ReportDeps, "crypto" | "log">,
     Pick<MailDeps, "notify" | "erasures" | "refusesFriendRequests">,
     Pick<RegistrarDeps, "villageOf"> {
   readonly store: Store;
@@ -45,6 +47,7 @@ export function createApi(deps: ApiDeps): Api {
   const handlers: Partial<ApiHandlers> = {
     ...createMailHandlers({ ...deps, notifications, register }),
     ...createDirectoryHandlers(deps),
+    ...createReportHandlers(deps),
     ...(isSyncEnabled && createSyncHandlers({ ...deps, register })),
     ...(isSyncEnabled && createRecoveryHandlers(deps)),
     "pats.take": async (_params, { key }) => accept(await deps.takePats(key)),

@@ -56,6 +56,8 @@ export const limits = {
     recovery: { entries: 600, bytes: mb },
     /** Tombstones. Each erased nara leaves two. */
     erasures: { entries: 300, bytes: mb },
+    /** Abuse reports. */
+    reports: { entries: 100, bytes: 512 * kb },
   },
   /** The server API. */
   api: {
@@ -63,6 +65,8 @@ export const limits = {
     concurrency: 32,
     /** This much of a request or a response counts as one more request. */
     perRequestBytes: 4 * kb,
+    /** The reported text in an abuse report. A longer one is truncated. */
+    reportedBytes: 16 * kb,
     /** A visit renews the data of a user at most this often. */
     renewalMs,
   },
@@ -253,6 +257,10 @@ export const limits = {
     pushKeys: { keptMs: 3650 * dayMs, maxEntries: 10 },
     /** Wrapped souls on their way to a device that is being linked, with up to 1 KB each. */
     rendezvous: { keptMs: 5 * minuteMs, maxEntries: 2000 },
+    /** Abuse reports that the operator has not dismissed. */
+    reports: { keptMs: 30 * dayMs, maxEntries: 5000 },
+    /** Names, keys and networks that the operator has blocked. */
+    blocks: { keptMs: 3650 * dayMs, maxEntries: 10_000 },
     /** Chaus of naras that have just disappeared. */
     chaus: { keptMs: 2 * minuteMs, maxEntries: 10_000 },
     /** Facts about the store itself, such as its format version. */

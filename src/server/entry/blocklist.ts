@@ -1,61 +1,110 @@
 /**
- * The names, keys and addresses that the operator has blocked: a file with one in each line. Changes of the
- * file apply within two seconds (docs/how-to/hosting.md).
+ * The names, keys and addresses that the operator has blocked (docs/reference/server.md, Blocklist). They are
+ * the keys of the table `blocks`, which all servers of a cluster share, and the lines of this server's file.
  */
 import { readFileSync, unwatchFile, watchFile } from "node:fs";
+import * as v from "valibot";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel, Log } from "../../nara/base/ports.ts";
-import { decodeBase64 } from "../../nara/codec/base64.ts";
+import { keySchema } from "../../nara/base/schemas.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
+import { blockedReason } from "../../shared/operator.ts";
 import { errorCode, errorReason } from "../base/error-code.ts";
-import { type IpRange, isInRanges, readIpRange } from "../base/ip-ranges.ts";
+import { type IpRange, ipRangesOf, isInRanges, readIpRange } from "../base/ip-ranges.ts";
+import type { Bus } from "../cluster/bus.ts";
+import type { Store } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 
 export interface Blocklist {
   /** @param namesOrKeys keys in base64 */
   hasNara(...namesOrKeys: readonly string[]): boolean;
   hasAddress(address: string): boolean;
+  /** What blocked users are told. */
+  readonly reason: string;
   onChange(listener: () => void): Cancel;
   stop(): void;
 }
 
-export const blockedText = "blocked by the operator of this server";
+/** An empty message on this subject makes all servers reload the table. */
+export const blocksChangedSubject = "blocks changed";
+/** The bus delivers at most once, so the table is also polled. */
+const pollIntervalMs = 60_000;
 
-/** @param file need not exist. Undefined blocks nobody */
-export function watchBlocklist(file: string | undefined, log: Log): Blocklist {
+/** Returns undefined if the text cannot be blocked. */
+export function classifyBlock(text: string): "address" | "key" | "name" | undefined {
+  if (readIpRange(text) !== undefined) return "address";
+  if (v.is(keySchema, text)) return "key";
+  return isValidPeerName(text) ? "name" : undefined;
+}
+
+/** @param options.blocklist the file, which need not exist */
+export async function openBlocklist(
+  { store, bus, log }: { readonly store: Store; readonly bus: Bus; readonly log: Log },
+  options: { readonly blocklist: string | undefined; readonly contact: string | undefined },
+): Promise<Blocklist> {
   const changes = createListeners<void>();
   const warn = (text: string): void => log({ level: "warn", service: "blocklist", text });
+  const lists: Record<"table" | "file", readonly string[]> = { table: [], file: [] };
   let naras = new Set<string>();
-  let ranges: IpRange[] = [];
+  let ranges: readonly IpRange[] = [];
 
-  const read = (file: string) => {
-    let text = "";
-    try {
-      text = readFileSync(file, "utf8");
-    } catch (error) {
-      if (errorCode(error) !== "ENOENT")
-        return warn(`${file} cannot be read (${errorReason(error)}), so the last list stays`);
-    }
-    const wasEmpty = naras.size + ranges.length === 0;
-    [naras, ranges] = [new Set(), []];
-    for (const [index, line] of text.split("\n").entries()) {
-      const entry = line.replace(/#.*/, "").trim();
-      const range = readIpRange(entry);
-      if (range !== undefined) ranges.push(range);
-      else if (isValidPeerName(entry) || decodeBase64(entry)?.length === 32) naras.add(entry);
-      else if (entry !== "") warn(`${file}, line ${index + 1}: no name, key, address or CIDR`);
-    }
-    if (text !== "" || !wasEmpty)
-      warn(`${file} blocks ${naras.size} naras and ${ranges.length} networks`);
+  const update = (origin: keyof typeof lists, entries: readonly string[]): void => {
+    if (entries.join() === lists[origin].join()) return;
+    lists[origin] = entries;
+    const all = [...lists.table, ...lists.file];
+    naras = new Set(all.filter((entry) => classifyBlock(entry) !== "address"));
+    ranges = ipRangesOf(...all);
+    warn(`blocked names and keys: ${naras.size}, blocked networks: ${ranges.length}`);
     changes.notify();
   };
 
-  const readAgain = (): void => void (file !== undefined && read(file));
-  readAgain();
-  if (file !== undefined) watchFile(file, { interval: 1000 }, readAgain);
-  return {
-    hasNara: (...namesOrKeys) => namesOrKeys.some((one) => naras.has(one)),
-    hasAddress: (address) => isInRanges(address, ranges),
-    onChange: changes.add,
-    stop: () => void (file !== undefined && unwatchFile(file, readAgain)),
+  const table = store.table(tables.blocks);
+  let loading = Promise.resolve();
+  /** Loads are serialised, so that an older list cannot replace a newer one. */
+  const loadTable = (): undefined => {
+    loading = loading.then(async () => update("table", [...(await table.list(""))].sort()));
   };
+  const subscription = bus.subscribe(blocksChangedSubject, loadTable);
+  const polling = setInterval(() => store.trouble() === "" && loadTable(), pollIntervalMs);
+  await subscription.ready;
+  loadTable();
+  await loading;
+
+  const file = options.blocklist;
+  const loadFile = (): void => {
+    const entries = file === undefined ? undefined : readBlocklistFile(file, warn);
+    if (entries !== undefined) update("file", entries);
+  };
+  loadFile();
+  if (file !== undefined) watchFile(file, { interval: 1000 }, loadFile);
+
+  return {
+    hasNara: (...namesOrKeys) => namesOrKeys.some((nameOrKey) => naras.has(nameOrKey)),
+    hasAddress: (address) => isInRanges(address, ranges),
+    reason: blockedReason(options.contact),
+    onChange: changes.add,
+    stop() {
+      subscription.cancel();
+      clearInterval(polling);
+      if (file !== undefined) unwatchFile(file, loadFile);
+    },
+  };
+}
+
+/** Returns undefined if the file exists but cannot be read. */
+function readBlocklistFile(file: string, warn: (text: string) => void): string[] | undefined {
+  try {
+    return readFileSync(file, "utf8")
+      .split("\n")
+      .flatMap((line, index) => {
+        const entry = line.replace(/#.*/, "").trim();
+        if (classifyBlock(entry) !== undefined) return entry;
+        if (entry !== "") warn(`${file}, line ${index + 1}: no name, key, address or CIDR`);
+        return [];
+      });
+  } catch (error) {
+    if (errorCode(error) === "ENOENT") return [];
+    warn(`${file} cannot be read (${errorReason(error)}), so the last list stays`);
+    return undefined;
+  }
 }

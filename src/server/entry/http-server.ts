@@ -13,7 +13,6 @@ import type { Socket } from "node:net";
 import type { SecureContextOptions } from "node:tls";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import { limits } from "../base/limits.ts";
-import { blockedText } from "./blocklist.ts";
 import type { RequestRefusal } from "./request-rules.ts";
 import { type MemoryHold, overLimit, type Source } from "./source.ts";
 import type { Sources } from "./sources.ts";
@@ -72,7 +71,7 @@ export function createHttpServer(parts: HttpServerParts): Server {
     if (earlier.length > 1 || socket.destroyed) return void socket.destroy();
     unanswered.set(socket, [...earlier, response]);
     const source = sources.ofRequest(request);
-    if (source === undefined) return refuseRequest(response, 403, blockedText);
+    if (source === undefined) return refuseRequest(response, 403, sources.blockedReason);
     const limit = reachedLimit(source);
     if (limit !== undefined) return refuseRequest(response, 429, limit);
     const refusal = parts.refusalOf(request);

@@ -4,8 +4,8 @@ import { expect, test, vi } from "vitest";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { ipRangesOf } from "../base/ip-ranges.ts";
 import { createMetrics } from "../base/metrics.ts";
-import { watchBlocklist } from "./blocklist.ts";
 import { createSources } from "./sources.ts";
+import { emptyBlocklist } from "./testing.ts";
 
 const blocked = "203.0.113.66";
 
@@ -16,7 +16,7 @@ function openSources() {
     warn: (_service, text) => warnings.push(text),
     metrics: createMetrics(),
     trustedProxies: ipRangesOf("10.0.0.0/8"),
-    blocklist: { ...watchBlocklist(undefined, () => {}), hasAddress: (one) => one === blocked },
+    blocklist: { ...emptyBlocklist, hasAddress: (one) => one === blocked },
   });
   const sourceOf = (peer: string, forwardedFor?: string) => {
     const request = new IncomingMessage(new Socket());

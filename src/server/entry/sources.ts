@@ -13,6 +13,8 @@ import { closingMs } from "./connection.ts";
 import { createSource, overLimit, type Source, type SourceLimits } from "./source.ts";
 
 export interface Sources {
+  /** What a client with a blocked address is told. */
+  readonly blockedReason: string;
   /** Counts a connection for its source until it closes. Closes it if there is no room, and returns undefined. */
   admit(socket: Socket, options?: AdmitOptions): Source | undefined;
   /**
@@ -137,6 +139,7 @@ export function createSources(parts: SourcesParts): Sources {
   };
 
   return {
+    blockedReason: blocklist.reason,
     residents: newSource("residents", ownSourceLimits),
     heldBytes: () => memoryOfAll.bytes,
     waitForClosing: () => waitUntil(clock, closingMs, () => clients.size === 0),

@@ -1,5 +1,7 @@
 /** For tests of code that needs a source. */
+
 import { limits } from "../base/limits.ts";
+import type { Blocklist } from "./blocklist.ts";
 import { createSource, type SourceLimits } from "./source.ts";
 
 /** A source whose time only passes when the test sets it. */
@@ -17,3 +19,11 @@ export function createTestSource(own: Partial<SourceLimits> = {}, memoryOfAll = 
   });
   return { source, time, exceeded };
 }
+
+export const emptyBlocklist: Blocklist = {
+  hasNara: () => false,
+  hasAddress: () => false,
+  reason: "blocked",
+  onChange: () => () => {},
+  stop: () => {},
+};

@@ -56,6 +56,8 @@ export const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
   villageBackups: { label: "the same, in other villages", redact: redactBackup },
 
   erasures: "It has the tombstones.",
+  reports: "The operator must still be able to handle them. They expire after 30 days.",
+  blocks: "Otherwise erasure would lift a block.",
   notified: "Its keys are hashes, which expire after an hour.",
   patters: "It has only keyed hashes, which expire after a day.",
   rendezvous: "Its entries are anonymous and encrypted, and expire after five minutes.",
@@ -75,7 +77,7 @@ function redactRecovery(value: Uint8Array, naras: NaraSet): Uint8Array {
   return owner !== undefined && naras.hasKey(owner) ? utf8(erasedMarker) : value;
 }
 
-/** Removes the keys from all lists in a mailbox: senders, muted senders, and those whom a ticket refuses. */
+/** Removes the keys from all lists in a mailbox: senders, blocked senders, and those whom a ticket refuses. */
 function redactMailbox(value: Uint8Array, naras: NaraSet): Uint8Array {
   const isErasedKey = (item: unknown): boolean => typeof item === "string" && naras.hasKey(item);
   let isRedacted = false;

@@ -10,6 +10,7 @@ import { maxMemoryEvents, minMemoryEvents } from "../../nara/identity/memory-bou
 import { type MemoryProfile, memoryProfile } from "../../nara/identity/memory-mode.ts";
 import { transportChoices } from "../../nara/mesh/transport-mode.ts";
 import { meshPort } from "../../nara/mesh/wire/address.ts";
+import { maxContactLength } from "../../shared/operator.ts";
 import { defaultStrangerPolicy, strangerPolicies } from "../../shared/stranger-policy.ts";
 import { ipRangesOf, loopbackRanges, privateRanges } from "../base/ip-ranges.ts";
 import { limits } from "../base/limits.ts";
@@ -88,6 +89,14 @@ const onOrOff = v.pipe(
   v.string(),
   v.transform((text) => !v.is(switchedOff, text)),
 );
+
+const isWebUrl = (text: string): boolean => /^https?:\/\/\S+$/i.test(text) && URL.canParse(text);
+const contact = readBy((text) => {
+  if (!isWebUrl(text) && !v.is(v.pipe(v.string(), v.rfcEmail()), text))
+    return refuse("must be an email address, or a URL that starts with https:// or http://");
+  const fits = Buffer.byteLength(text) <= maxContactLength;
+  return fits ? accept(text) : refuse(`must have at most ${maxContactLength} characters`);
+});
 
 const pathOrOff = v.union([
   v.pipe(
@@ -301,9 +310,19 @@ export const optionTable = {
     schema: pathOrOff,
     isPath: true,
   },
+  contact: {
+    value: "EMAIL|URL",
+    help: "how users reach you; the page shows it in its help, and to blocked users",
+    schema: contact,
+  },
+  "terms-url": {
+    value: "URL",
+    help: "your terms of use; the page links to them in its help",
+    schema: v.pipe(v.string(), v.check(isWebUrl, "must start with https:// or http://")),
+  },
   blocklist: {
     value: "FILE",
-    help: "names, keys and addresses to block, one in each line; changes apply at once (DATA-DIR/blocklist)",
+    help: "names, keys and addresses to block besides those of the block command, one per line (DATA-DIR/blocklist)",
     schema: anyText,
     isPath: true,
   },

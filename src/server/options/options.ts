@@ -138,8 +138,8 @@ function valueRefusal(
   { type, message, input }: v.BaseIssue<unknown>,
   given: string,
 ): string {
-  // The errors of these two quote nothing. At any other option, a URL with credentials is misplaced.
-  if (given.includes("@") && name !== "plaza" && name !== "nats")
+  // The errors of these options quote nothing. At any other option, a URL with credentials is misplaced.
+  if (given.includes("@") && !["plaza", "nats", "contact"].includes(name))
     return " has an invalid value, which is not shown because it may contain a password";
   if (type === "raw_transform") return `: ${message}`;
   return ` ${message}, not ${quoted(typeof input === "string" ? input : given)}`;

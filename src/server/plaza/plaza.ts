@@ -15,7 +15,7 @@ import { chauTopic } from "../../nara/events/chau.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { createTokenBucket, type TokenBucket } from "../base/token-bucket.ts";
-import { type Blocklist, blockedText } from "../entry/blocklist.ts";
+import type { Blocklist } from "../entry/blocklist.ts";
 import { type Connection, closeCode } from "../entry/connection.ts";
 import { overLimit } from "../entry/source.ts";
 import type { NaraSet } from "../erasure/tombstones.ts";
@@ -94,7 +94,7 @@ export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Upli
   });
 
   const closeIfBlocked = (connection: Connection, { name, senders }: PlazaClient): void => {
-    if (blocklist.hasNara(name, ...senders)) connection.close(closeCode.policy, blockedText);
+    if (blocklist.hasNara(name, ...senders)) connection.close(closeCode.policy, blocklist.reason);
   };
   const stopBlocking = blocklist.onChange(() => {
     for (const [connection, client] of clients) closeIfBlocked(connection, client);
@@ -148,7 +148,7 @@ export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Upli
           return { code: "quotaExceeded", reason: "its address publishes too much" };
         const senders = sendersOf(payload);
         if (blocklist.hasNara(...senders)) {
-          connection.close(closeCode.policy, blockedText);
+          connection.close(closeCode.policy, blocklist.reason);
           return undefined;
         }
         if (senders.some(isErased)) {

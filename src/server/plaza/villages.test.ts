@@ -6,8 +6,8 @@ import { createMetrics } from "../base/metrics.ts";
 import { createCensus } from "../cluster/census.ts";
 import { createLeases } from "../cluster/leases.ts";
 import { createMemoryBus } from "../cluster/memory-bus.ts";
-import { watchBlocklist } from "../entry/blocklist.ts";
 import type { Source } from "../entry/source.ts";
+import { emptyBlocklist } from "../entry/testing.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
 import { openBridge } from "./bridge.ts";
 import type { VillageId } from "./village-id.ts";
@@ -28,7 +28,7 @@ function createServers() {
         warn() {},
         metrics: createMetrics(),
         erasures: { hasName: () => false, hasKey: () => false },
-        blocklist: watchBlocklist(undefined, () => {}),
+        blocklist: emptyBlocklist,
       },
       census: createCensus(clock, bus),
       uplinkOf: (village) => openBridge(bus, village),

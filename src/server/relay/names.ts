@@ -35,6 +35,12 @@ export interface NameOwnersParts {
   metKeyOf(name: string): Promise<string | undefined>;
 }
 
+/** The key for which the store has reserved this name. */
+export async function readStoredKey(store: Store, name: string): Promise<string | undefined> {
+  const stored = await store.table(tables.names).get(name);
+  return stored ? fromUtf8(stored) : (await readRegistration(store, name))?.key;
+}
+
 export function createNameOwners(parts: NameOwnersParts): NameOwners {
   const { store, clock, presentKeyOf, metKeyOf } = parts;
   const table = store.table(tables.names);
@@ -45,12 +51,8 @@ export function createNameOwners(parts: NameOwnersParts): NameOwners {
   });
   const today = (): number => dayOf(msOf(clock.nowNs()));
 
-  const storedKeyOf = async (name: string): Promise<string | undefined> => {
-    const stored = await table.get(name);
-    return stored ? fromUtf8(stored) : (await readRegistration(store, name))?.key;
-  };
   const provenKeyOf: NameOwners["provenKeyOf"] = async (name) => {
-    const stored = presentKeyOf(name) === undefined ? await storedKeyOf(name) : undefined;
+    const stored = presentKeyOf(name) === undefined ? await readStoredKey(store, name) : undefined;
     return presentKeyOf(name) ?? stored;
   };
 

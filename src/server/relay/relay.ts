@@ -13,7 +13,7 @@ import type { ServerContext } from "../base/context.ts";
 import type { MetricsSample } from "../base/metrics.ts";
 import { waitUntil } from "../base/wait-until.ts";
 import type { Bus } from "../cluster/bus.ts";
-import { type Blocklist, blockedText } from "../entry/blocklist.ts";
+import type { Blocklist } from "../entry/blocklist.ts";
 import { type Connection, closeCode } from "../entry/connection.ts";
 import type { RequestRules } from "../entry/request-rules.ts";
 import type { Sources } from "../entry/sources.ts";
@@ -131,7 +131,7 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
 
   blocklist.onChange(() => {
     for (const { name, publicKey, dismiss } of visitors())
-      if (blocklist.hasNara(name, publicKey)) dismiss(closeCode.policy, blockedText);
+      if (blocklist.hasNara(name, publicKey)) dismiss(closeCode.policy, blocklist.reason);
   });
   parts.erasures.onChange(() => {
     announced.forget(parts.erasures);

@@ -12,7 +12,7 @@ import { keptChauPath } from "../../tunnel/kept-chau.ts";
 import type { Api } from "../api/api.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
-import { type Blocklist, blockedText } from "../entry/blocklist.ts";
+import type { Blocklist } from "../entry/blocklist.ts";
 import { type Connection, closeCode } from "../entry/connection.ts";
 import type { Erasures } from "../erasure/erasures.ts";
 import type { Homes } from "../plaza/homes.ts";
@@ -67,7 +67,7 @@ export async function visit(
   closeIfErased();
   if (!connection.isOpen()) return;
   if (parts.blocklist.hasNara(name, publicKey))
-    return connection.close(closeCode.policy, blockedText);
+    return connection.close(closeCode.policy, parts.blocklist.reason);
   const claim = await parts.names.claim(nara, connection.source.quota);
   if (claim === "another's") return connection.close(...nameOfAnotherKey(name));
   if (claim !== "granted") return connection.close(closeCode.tryLater, unstoredNameReason[claim]);

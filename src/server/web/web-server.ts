@@ -10,6 +10,7 @@ import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
 import { copyText } from "../../nara/codec/json-reader.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
 import type { DomainChange } from "../../shared/domain-change.ts";
+import { type OperatorInfo, operatorPath } from "../../shared/operator.ts";
 import { type StrangerPolicy, strangerPolicyHeader } from "../../shared/stranger-policy.ts";
 import { maxFrameBytes } from "../../tunnel/frames.ts";
 import { firstVillage, noMeshReason, tunnelProtocol } from "../../tunnel/handshake.ts";
@@ -44,6 +45,7 @@ export interface WebServerParts extends ServerContext {
   readonly domainChange: DomainChange | undefined;
   readonly pats: PatCounter;
   readonly strangers: StrangerPolicy;
+  readonly operator: OperatorInfo;
   /** With it, the server uses HTTPS. */
   readonly tls: SecureContextOptions | undefined;
   admitToPlaza(village: VillageId, connection: Connection): void;
@@ -122,6 +124,7 @@ function createRoutes(parts: WebServerParts): WebRoutes {
     const type = "text/plain; version=0.0.4; charset=utf-8";
     return body(await metricsText(), 200, { "content-type": type });
   });
+  routes.get(`/${operatorPath}`, ({ json }) => json(parts.operator, 200, fresh));
   routes.route("/", createEmbedNews(parts));
   routes.route("/", createPatRoute(parts));
   routes.route("/", createRendezvous(parts));

@@ -7,6 +7,7 @@ export { Accept } from "../features/friends/accept.tsx";
 export { Invite } from "../features/friends/invite.tsx";
 export { Game } from "../features/game/game.tsx";
 export { About, Me } from "../features/me/me.tsx";
+export { ReportSheet } from "../features/moderation/report-sheet.tsx";
 export { Clout } from "../features/neighbours/clout/clout.tsx";
 export { Neighbours } from "../features/neighbours/neighbours.tsx";
 export { Profile } from "../features/neighbours/profile/profile.tsx";

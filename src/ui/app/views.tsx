@@ -44,6 +44,7 @@ const Postcard = loadLater((views) => views.Postcard);
 const Post = loadLater((views) => views.Post);
 const Conversation = loadLater((views) => views.Conversation);
 const Profile = loadLater((views) => views.Profile);
+const Report = loadLater((views) => views.ReportSheet);
 const Settings = loadLater((views) => views.Settings);
 const AlbumSheet = loadLater((views) => views.AlbumSheet);
 const SignIn = loadLater((views) => views.SignInSheet);
@@ -65,6 +66,7 @@ const pages: Readonly<Record<PageName, Component>> = {
 const sheets: Readonly<Record<Exclude<ViewName, PageName>, Sheet>> = {
   nara: (props) => <Profile subject={props.subject} />,
   game: (props) => <Game subject={props.subject} />,
+  report: (props) => <Report name={props.subject} />,
   invite: () => <Invite />,
   accept: () => <Accept />,
   aura: () => <AuraSheet />,

@@ -2,6 +2,7 @@
  * Applies incoming mail to the user data. Only friends can write, and only a valid invitation makes a
  * sender a friend. Mail from blocked naras is discarded. Applying the same mail twice has no further effect.
  */
+import type { SignedMail } from "../../base/schemas.ts";
 import { sha256Hex } from "../../codec/sha256.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
 import {
@@ -32,6 +33,8 @@ export interface MailContext {
   readonly transaction: Transaction;
   /** When the server received the mail, or else this nara. Unix milliseconds. */
   readonly receivedAtMs: number;
+  /** The mail as its sender signed it. */
+  readonly signed: SignedMail;
 }
 
 /**
@@ -65,7 +68,8 @@ export function applyMail(mail: Mail, context: MailContext): boolean {
   }
   if (byId.has(id)) return true;
   const message = { sequence, atMs: Math.min(mail.atMs, receivedAtMs), isMine: false, content };
-  transaction.set(messages, messageRecordId(from.key, id), message);
+  const proof = content.type === "letter" && { signed: context.signed };
+  transaction.set(messages, messageRecordId(from.key, id), { ...message, ...proof });
   if (content.type === "move" && content.game) finishLegacyGame(mail, content.game, context);
   return true;
 }

@@ -8,7 +8,7 @@
  */
 import * as v from "valibot";
 import { hands } from "../../base/hands.ts";
-import { timeSchema, tokenSchema } from "../../base/schemas.ts";
+import { signedMailSchema, timeSchema, tokenSchema } from "../../base/schemas.ts";
 import { sendResults } from "../../base/server-api.ts";
 import { collection } from "../../user-data/records.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
@@ -20,6 +20,8 @@ export const messageSchema = v.object({
   atMs: timeSchema,
   isMine: v.boolean(),
   content: contentSchema,
+  /** The proof for an abuse report. Only in received letters, and absent in those that older versions stored. */
+  signed: v.optional(signedMailSchema),
   /** Only in my challenges of version 0.2: the hand, which the friend has not been sent. */
   hidden: v.optional(v.object({ hand: v.picklist(hands), nonce: tokenSchema })),
 });

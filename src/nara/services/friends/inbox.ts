@@ -55,7 +55,7 @@ export function createInbox(nara: ServiceContext, deps: InboxDeps): MailInbox {
       return true;
     };
     const opened = await nara.airmail.open(sealed);
-    const mail = opened && parseMail(opened.text);
+    const mail = opened && parseMail(opened.signed.text);
     if (mail === undefined || mail.from.key !== opened?.fromKey) {
       nara.countDrop("malformed");
       return discard();
@@ -68,8 +68,9 @@ export function createInbox(nara: ServiceContext, deps: InboxDeps): MailInbox {
     if (verdict === "unavailable") return false;
     // Without a receipt, an honest sender retries after it has connected, and so has claimed its name.
     if (verdict !== "valid") return discard();
+    const { signed } = opened;
     const needsReceipt = await userData.transact((transaction) =>
-      accept(applyMail(mail, { userData, conversations, transaction, receivedAtMs })),
+      accept(applyMail(mail, { userData, conversations, transaction, receivedAtMs, signed })),
     );
     if (!needsReceipt.ok) return false;
     if (findFriend(userData, friendKey)) deps.onMailFrom(friendKey);

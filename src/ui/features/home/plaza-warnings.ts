@@ -2,6 +2,7 @@
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { PlazaView } from "../../../nara/view/view.ts";
+import { parseBlockedReason } from "../../../shared/operator.ts";
 import type { NaraClient } from "../../base/nara-client.ts";
 import { isLeftOnPurpose } from "../../components/left-on-purpose.ts";
 
@@ -27,6 +28,8 @@ export const troublesOf = (
 
 function absenceText(texts: Catalogue["notices"], plaza: OfflinePlaza): string {
   if (isLeftOnPurpose(plaza)) return texts.switchedOff;
+  const block = parseBlockedReason(plaza.reason);
+  if (block !== undefined) return texts.blocked(block.contact);
   return plaza.isRefused ? texts.refused(plaza.reason) : texts.noConnection;
 }
 

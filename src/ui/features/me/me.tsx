@@ -10,6 +10,7 @@ import { EmbedOffer } from "../../components/embed-offer.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { ShareNara } from "../../components/share-nara.tsx";
 import { HowToInstall } from "../home/install/how-to-install.tsx";
+import { OperatorLinks } from "../moderation/operator-links.tsx";
 import "./me.css";
 
 /** The views that Me leads to, with the paths of their pictures, 24 units wide and high. */
@@ -87,6 +88,7 @@ export const About = () => {
           </section>
         )}
       </For>
+      <OperatorLinks />
       <Show when={!window.isSecureContext}>
         <p class="help">{texts.cannotInstall}</p>
       </Show>

@@ -8,6 +8,7 @@ import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Face } from "../../components/creature/creature.tsx";
 import { NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
+import { FlagLink } from "../moderation/blocking.tsx";
 
 /** @param props.isOpen the stamps are visible at once */
 export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: boolean }) => {
@@ -85,6 +86,7 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
           <Answer answer={answer} />
         </Show>
       </div>
+      <FlagLink nara={props.card.from} item={{ postcard: props.card.id }} />
     </li>
   );
 };

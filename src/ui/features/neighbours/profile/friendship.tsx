@@ -9,6 +9,7 @@ import { Answer, createAnswer } from "../../../components/answer.tsx";
 import { MailTrouble, markOthersRead } from "../../../components/friend-mail.tsx";
 import { hiddenWords } from "../../../components/hidden-words.tsx";
 import { withJoke } from "../../../components/with-joke.ts";
+import { BlockButton, ReportProfileLink } from "../../moderation/blocking.tsx";
 
 interface FriendDeedsProps {
   readonly friend: FriendView;
@@ -82,14 +83,11 @@ export const BlockAndRemove = (props: {
   const common = useTexts("common");
   const answer = createAnswer();
   const [isConfirming, setConfirming] = createSignal(false);
-  let blockButton!: HTMLButtonElement;
-  const isBlocked = (): boolean =>
-    client.view.friends.blocked.some(({ key }) => key === props.nara.publicKey);
-  const toggleBlock = () =>
-    answer.waitFor(client.ask("block", [props.nara.publicKey, props.nara.name, !isBlocked()]));
+  let section!: HTMLDivElement;
+  const nara = () => ({ name: props.nara.name, key: props.nara.publicKey });
   const stopConfirming = (): void => {
     setConfirming(false);
-    blockButton.focus();
+    section.querySelector("button")?.focus();
   };
   const remove = (): void => {
     stopConfirming();
@@ -99,11 +97,9 @@ export const BlockAndRemove = (props: {
     );
   };
   return (
-    <div class="stack parting">
-      <div class="buttons">
-        <button type="button" ref={blockButton} onClick={toggleBlock}>
-          {isBlocked() ? texts.unblock : texts.block}
-        </button>
+    <div class="stack parting" ref={section}>
+      <BlockButton nara={nara()}>
+        <ReportProfileLink nara={nara()} />
         <Show when={props.friend}>
           <button
             type="button"
@@ -113,7 +109,7 @@ export const BlockAndRemove = (props: {
             {texts.remove}
           </button>
         </Show>
-      </div>
+      </BlockButton>
       <Show when={isConfirming()}>
         <div class="found" ref={(box) => queueMicrotask(() => box.scrollIntoView(false))}>
           <p role="alert">
@@ -129,9 +125,6 @@ export const BlockAndRemove = (props: {
           </div>
         </div>
       </Show>
-      <p class="help" role="status">
-        {isBlocked() && texts.isBlocked}
-      </p>
       <Answer answer={answer} />
     </div>
   );

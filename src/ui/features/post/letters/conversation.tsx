@@ -67,7 +67,7 @@ const FriendHeading = (props: { readonly friend: FriendView }) => {
 
 const Exchange = (props: { readonly friend: FriendView }) => {
   const { view } = usePage().client;
-  const { troubles } = useTexts("friendship");
+  const { troubles, isBlocked } = useTexts("friendship");
   const friendName = useFriendName();
   let scroller!: HTMLElement;
   return (
@@ -85,6 +85,9 @@ const Exchange = (props: { readonly friend: FriendView }) => {
         <p class="notice" role="status">
           {troubles.serverFull(friendName(props.friend))}
         </p>
+      </Show>
+      <Show when={props.friend.isBlocked}>
+        <p class="notice">{isBlocked}</p>
       </Show>
       <Show
         when={props.friend.lastSentState !== "erased"}

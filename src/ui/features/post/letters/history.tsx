@@ -18,6 +18,7 @@ import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Rows } from "../../../components/part.tsx";
 import { isFriendAwake } from "../../../components/shown-online.ts";
 import { describeHands } from "../../game/game-result.ts";
+import { FlagLink } from "../../moderation/blocking.tsx";
 import { describeDelivery, isDeliveryError } from "./delivery-status.ts";
 import { Envelope, isTyping, Paper, paperId } from "./paper.tsx";
 
@@ -135,6 +136,9 @@ const Letter = (props: LetterProps) => {
         letter={props.letter}
         author={props.letter.isMine ? texts.you : friendName(props.friend)}
       />
+      <Show when={!props.letter.isMine}>
+        <FlagLink nara={props.friend} item={{ letter: props.letter.id }} />
+      </Show>
       <Show when={props.showsStatus}>
         <p class="quiet-line" classList={{ trouble: isDeliveryError(props.letter.state) }}>
           {status()}

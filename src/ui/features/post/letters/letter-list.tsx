@@ -51,6 +51,7 @@ const PenFriend = (props: { readonly friend: FriendView }) => {
   /** Stands in for the preview. An unopened letter has none, because it is still sealed. */
   const note = (): string | undefined => {
     const { lastLetter, unreadLetters } = props.friend;
+    if (props.friend.isBlocked) return texts.blocked;
     if (unreadLetters > 0) return texts.unopened(unreadLetters);
     return lastLetter === null ? texts.writeFirst : error();
   };

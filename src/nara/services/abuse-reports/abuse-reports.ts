@@ -1,0 +1,62 @@
+/** Reports a letter, a postcard or a profile to the operator of the nara's own server, which verifies the signature. */
+import * as v from "valibot";
+import { accept, refuse } from "../../base/outcome.ts";
+import { tokenSchema } from "../../base/schemas.ts";
+import { type ApiParams, apiMethods } from "../../base/server-api.ts";
+import { type ServiceContext, service } from "../../runtime/service.ts";
+import { command } from "../../runtime/service-api.ts";
+import { findFriend } from "../friends/contacts.ts";
+import { messageRecordId, messages } from "../friends/conversations.ts";
+
+type ReportParams = ApiParams<"report.send">;
+const { reported: reportedSchema, comment: commentSchema } =
+  apiMethods["report.send"].params.entries;
+
+const selectionSchema = v.variant("type", [
+  v.object({ type: v.literal("letter"), id: tokenSchema }),
+  /** See `CarriedPostcard.signedCard`. */
+  v.object({ type: v.literal("postcard"), signedCard: v.string() }),
+  v.object({ type: v.literal("profile") }),
+]);
+export type ReportSelection = v.InferOutput<typeof selectionSchema>;
+
+export const createAbuseReports = () =>
+  service("abuse-reports", [], (nara) => {
+    const report = async (
+      reported: ReportParams["reported"],
+      selection: ReportSelection,
+      comment: string,
+    ) => {
+      const texts = nara.texts().friends.reportErrors;
+      const item = findItem(nara, reported.key, selection);
+      if (item === undefined) return refuse(texts.invalid);
+      const response = await nara.server.request("report.send", { reported, item, comment });
+      return response.ok ? accept(undefined) : refuse(texts[response.refusal]);
+    };
+    return {
+      commands: {
+        // `sends` is false, so that it also works in read-only mode.
+        report: command({
+          takes: [reportedSchema, selectionSchema, commentSchema],
+          sends: false,
+          run: report,
+        }),
+      },
+    };
+  });
+
+function findItem(
+  nara: ServiceContext,
+  key: string,
+  selection: ReportSelection,
+): ReportParams["item"] | undefined {
+  if (selection.type === "postcard") return selection;
+  if (selection.type === "profile") {
+    const neighbour = nara.neighbours().find(({ status }) => status.publicKey === key);
+    const nickname = neighbour?.status.nickname ?? findFriend(nara.userData, key)?.card.nickname;
+    return { type: "profile", nickname: nickname ?? "" };
+  }
+  const message = nara.userData.get(messages, messageRecordId(key, selection.id));
+  if (message?.content.type !== "letter" || message.isMine) return undefined;
+  return { type: "letter", text: message.content.text, signed: message.signed };
+}

@@ -1,0 +1,115 @@
+/**
+ * Stores abuse reports for the operator (docs/how-to/administration.md). A reporter can send anything, so the
+ * server verifies the signed item, and takes the reported text from it. It stores the text and the verdict, but
+ * not the signed bytes, because those of a letter can contain the secret of an open invitation.
+ */
+import * as v from "valibot";
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import { accept, refuse } from "../../nara/base/outcome.ts";
+import type { Crypto } from "../../nara/base/ports.ts";
+import type { ApiParams } from "../../nara/base/server-api.ts";
+import { decodeGo } from "../../nara/codec/go-types.ts";
+import { sha256Hex } from "../../nara/codec/sha256.ts";
+import { cutText } from "../../nara/codec/written-text.ts";
+import { isValidPeerName } from "../../nara/identity/names.ts";
+import { postcard } from "../../nara/mesh/wire/postcard.ts";
+import { verifyAirmail } from "../../nara/runtime/airmail.ts";
+import { parseMail } from "../../nara/services/friends/mail.ts";
+import { isSignedBy } from "../../nara/services/postcards/authorship.ts";
+import type { ServerContext } from "../base/context.ts";
+import { limits } from "../base/limits.ts";
+import { growthOf } from "../store/daily-quota.ts";
+import type { Store } from "../store/store.ts";
+import { encodeJson } from "../store/stored-json.ts";
+import { tables } from "../store/tables.ts";
+import type { DirectoryDeps } from "./directory.ts";
+import { type ApiHandlers, responseTo } from "./handler.ts";
+
+export interface ReportDeps
+  extends Pick<ServerContext, "clock" | "log">,
+    Pick<DirectoryDeps, "ownerOf"> {
+  readonly store: Store;
+  readonly crypto: Pick<Crypto, "verify">;
+}
+
+const naraSchema = v.object({ name: v.string(), key: v.string() });
+export const reportSchema = v.object({
+  atMs: v.number(),
+  type: v.picklist(["letter", "postcard", "profile"]),
+  reporter: naraSchema,
+  reported: naraSchema,
+  /**
+   * | proof | meaning |
+   * |---|---|
+   * | author | the reported nara signed the text as its author |
+   * | forwarder | it was the first to sign a postcard of an unproven author |
+   * | none | there is no valid signature |
+   * | wrong-name | the name does not belong to the key, so the report proves nothing about that name |
+   */
+  proof: v.picklist(["author", "forwarder", "none", "wrong-name"]),
+  text: v.string(),
+  comment: v.string(),
+});
+export type AbuseReport = v.InferOutput<typeof reportSchema>;
+
+type ReportRequest = ApiParams<"report.send">;
+type VerifiedItem = Pick<AbuseReport, "text" | "proof">;
+
+const textLimit = { characters: limits.api.reportedBytes, bytes: limits.api.reportedBytes };
+
+export function createReportHandlers(deps: ReportDeps): ApiHandlers<"report.send"> {
+  const table = deps.store.table(tables.reports);
+  return {
+    async "report.send"(request, { name, key, quota, mayRequest }) {
+      if (!mayRequest(limits.cost.lookUp + 2 * limits.cost.proof)) return refuse("unavailable");
+      const { reported, item, comment } = request;
+      const verified = await verifyItem(request, key, deps.crypto);
+      if (verified === undefined || !isValidPeerName(reported.name)) return refuse("invalid");
+      // Otherwise a reporter could sign a letter with a new key, under the name of its victim.
+      const ownsName = (await deps.ownerOf(reported.name)) === reported.key;
+      const report: Omit<AbuseReport, "atMs"> = {
+        type: item.type,
+        reporter: { name, key },
+        reported,
+        proof: ownsName ? verified.proof : "wrong-name",
+        text: cutText(verified.text, textLimit),
+        comment,
+      };
+      // The id is a hash of the content, which makes the request idempotent.
+      const id = sha256Hex(JSON.stringify(report)).slice(0, 16);
+      const value = encodeJson({ ...report, atMs: msOf(deps.clock.nowNs()) });
+      const growth = growthOf(undefined, value);
+      const result = await quota.write("reports", growth, () => table.create(id, value));
+      if (result === "stored")
+        deps.log({
+          level: "warn",
+          service: "reports",
+          text: `a user has reported a ${item.type}; run: nara-tab reports ${id}`,
+        });
+      return result === "exists" ? accept({}) : responseTo(result);
+    },
+  };
+}
+
+/** Returns undefined if the item is malformed. */
+async function verifyItem(
+  { reported, item }: ReportRequest,
+  reporterKey: string,
+  crypto: ReportDeps["crypto"],
+): Promise<VerifiedItem | undefined> {
+  if (item.type === "profile") return { text: item.nickname, proof: "none" };
+  if (item.type === "letter") {
+    const { signed } = item;
+    const isValid = signed && (await verifyAirmail(crypto, reported.key, reporterKey, signed));
+    const content = isValid ? parseMail(signed.text)?.content : undefined;
+    return content?.type === "letter"
+      ? { text: content.text, proof: "author" }
+      : { text: item.text, proof: "none" };
+  }
+  const card = decodeGo(postcard, item.signedCard);
+  if (!card.ok) return undefined;
+  for (const role of ["author", "forwarder"] as const)
+    if (await isSignedBy(card.value, { ...reported, role }, crypto.verify))
+      return { text: card.value.message, proof: role };
+  return { text: card.value.message, proof: "none" };
+}

@@ -1,0 +1,102 @@
+/** The sheet for blocking a nara, and for reporting its profile or one of its letters or postcards. */
+import { useLocation } from "@solidjs/router";
+import { createResource, createSignal, Show } from "solid-js";
+import type { ReportSelection } from "../../../nara/services/abuse-reports/abuse-reports.ts";
+import { hasServer } from "../../../worker/static-host.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
+import { Answer, createAnswer } from "../../components/answer.tsx";
+import { Dialog } from "../../components/dialog.tsx";
+import { BlockButton, type NamedKey } from "./blocking.tsx";
+
+interface ReportableItem {
+  readonly selection: ReportSelection;
+  /** Undefined if it is not quoted. */
+  readonly text?: string;
+}
+
+/** The query names the nara's `key`, and perhaps a `letter` or a `postcard` (blocking.tsx). It is read once. */
+export const ReportSheet = (props: { readonly name: string }) => {
+  const { client, names } = usePage();
+  const texts = useTexts("moderation");
+  const query = new URLSearchParams(useLocation().search);
+  const nara = { name: props.name, key: query.get("key") ?? "" };
+
+  const findItem = async (): Promise<ReportableItem | undefined> => {
+    const [letterId, postcardId] = [query.get("letter"), query.get("postcard")];
+    if (letterId !== null) {
+      const history = await client.ask("historyWith", [nara.key]);
+      const letter = history.ok ? history.value.find(({ id }) => id === letterId) : undefined;
+      return letter && { selection: { type: "letter", id: letter.id }, text: letter.text };
+    }
+    if (postcardId === null) return { selection: { type: "profile" } };
+    const card = client.view.postcards.carriedCards.find(({ id }) => id === postcardId);
+    return (
+      card && { selection: { type: "postcard", signedCard: card.signedCard }, text: card.message }
+    );
+  };
+  const [item] = createResource(findItem);
+
+  return (
+    <Dialog id="report" title={useTexts("titles").views.report(names.shownName(nara.name))}>
+      <Show when={nara.key !== ""} fallback={<p>{texts.gone}</p>}>
+        <Show when={hasServer && item.state === "ready"}>
+          <Show when={item()} fallback={<p>{texts.gone}</p>}>
+            {(found) => <ReportForm nara={nara} item={found()} />}
+          </Show>
+        </Show>
+        <section class="stack">
+          <h3>{useTexts("friendship").block}</h3>
+          <p>{texts.blockHelp}</p>
+          <BlockButton nara={nara} />
+        </section>
+      </Show>
+    </Dialog>
+  );
+};
+
+const ReportForm = (props: { readonly nara: NamedKey; readonly item: ReportableItem }) => {
+  const { client } = usePage();
+  const texts = useTexts("moderation");
+  const answer = createAnswer();
+  const [comment, setComment] = createSignal("");
+  const [isSent, setSent] = createSignal(false);
+  const type = () => props.item.selection.type;
+  const send = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    if (answer.busy()) return;
+    const request = client.ask("report", [props.nara, props.item.selection, comment().trim()]);
+    setSent((await answer.waitFor(request, texts.sending)).ok);
+  };
+  return (
+    <form class="report-form" onSubmit={send}>
+      <h3>{texts.titles[type()]}</h3>
+      <Show when={isSent()}>
+        {/* It replaces the focused button, so it takes the focus. */}
+        <p class="notice" tabindex="-1" ref={(line) => queueMicrotask(() => line.focus())}>
+          {texts.sent}
+        </p>
+      </Show>
+      <Show when={!isSent()}>
+        <Show when={props.item.text}>
+          <blockquote dir="auto" translate="no">
+            {props.item.text}
+          </blockquote>
+        </Show>
+        <p>{texts.disclosures[type()]}</p>
+        <label class="field">
+          {texts.comment}
+          <textarea
+            rows="2"
+            dir="auto"
+            maxlength="1000"
+            onInput={({ currentTarget }) => setComment(currentTarget.value)}
+          />
+        </label>
+        <button type="submit" class="primary" aria-disabled={answer.busy()}>
+          {texts.send}
+        </button>
+        <Answer answer={answer} />
+      </Show>
+    </form>
+  );
+};

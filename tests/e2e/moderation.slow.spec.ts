@@ -1,0 +1,76 @@
+/** A user reports a letter and a postcard, and the operator blocks their sender (docs/how-to/administration.md). */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type Browser, expect, type Page, test } from "@playwright/test";
+import { runServer } from "../server/support/server.ts";
+import { complaintsOf } from "./support/axe.ts";
+import { ask, exposeWorkerPort } from "./support/commands.ts";
+import { navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+
+let server: TestServer;
+let folder: string;
+
+test.beforeEach(async () => {
+  folder = mkdtempSync(join(tmpdir(), "nara-moderation-"));
+  server = await startServer(
+    ...["--residents", "1", "--calm-residents", "--data-dir", folder],
+    ...["--contact", "abuse@nara.example", "--terms-url", "https://nara.example/terms"],
+  );
+});
+test.afterEach(async () => {
+  await server.stop();
+  rmSync(folder, { recursive: true });
+});
+
+const administer = async (...args: string[]) =>
+  (await runServer([...args, "--data-dir", folder])).stdout;
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+
+async function newPhone(browser: Browser): Promise<Page> {
+  const context = await browser.newContext({ viewport: { width: 390, height: 800 } });
+  await exposeWorkerPort(context);
+  return context.newPage();
+}
+
+test("reports reach the operator, who blocks the sender", async ({ browser }) => {
+  const [ana, eve] = [await newPhone(browser), await newPhone(browser)];
+  await visitAfterBirth(ana, server.url);
+  const eveName = await visitAfterBirth(eve, server.url);
+  const invitation = await ask(ana, "invite", []);
+  await ask(eve, "acceptInvitation", [invitation.code]);
+  await ask(eve, "writeLetter", [invitation.from.key, "You smell"]);
+  await ask(eve, "send-postcard", { message: "Buy my pebbles" });
+
+  await openView(ana, `/letters/${eveName}`);
+  await ana.getByRole("button", { name: /to open/i }).click();
+  await ana.getByRole("dialog").getByRole("link", { name: "Block or report" }).click();
+  await expect(ana.getByText("Whoever runs this site will see this letter")).toBeVisible();
+  await ana.getByLabel("What's wrong?").fill("Rude");
+  expect(await complaintsOf(ana)).toEqual([]);
+  await button(ana, "Send report").click();
+  await expect(ana.getByText("Your report has been sent.")).toBeFocused();
+  await ana.keyboard.press("Escape");
+
+  await navigateTo(ana, "Post");
+  const card = ana.getByRole("listitem").filter({ hasText: "Buy my pebbles" });
+  await card.getByRole("link", { name: "Block or report" }).click();
+  await button(ana, "Send report").click();
+  await expect(ana.getByText("Your report has been sent.")).toBeVisible();
+  await button(ana, "Block").click();
+  await expect(button(ana, "Unblock")).toBeVisible();
+  await ana.keyboard.press("Escape");
+  await expect(card).toBeHidden();
+
+  const reports = await administer("reports");
+  expect(reports).toMatch(new RegExp(`letter +proven +${eveName}`));
+  expect(reports).toMatch(new RegExp(`postcard +proven +${eveName}`));
+  expect(await administer("block", eveName)).toContain(`the key of ${eveName}`);
+  await expect(eve.getByText(/You've been blocked.*abuse@nara\.example/)).toBeVisible();
+
+  await openView(eve, "/about");
+  const link = (name: string) => eve.getByRole("dialog").getByRole("link", { name });
+  await expect(link("abuse@nara.example")).toHaveAttribute("href", "mailto:abuse@nara.example");
+  await expect(link("Terms of use")).toHaveAttribute("href", "https://nara.example/terms");
+});
