@@ -135,9 +135,10 @@ test("the server and the commands refuse newer data in NATS, and leave it intact
   const store = createNatsStore(link, () => {});
   await writeFormat(store, currentFormat + 1);
   // The newer version allows more entries than this one.
-  const larger = store.table({ ...tables.pushKeys, maxEntries: 2 });
-  for (const key of ["a", "b"]) await larger.put(key, Uint8Array.of(1));
+  const maxEntries = tables.pushKeys.maxEntries + 1;
+  const larger = store.table({ ...tables.pushKeys, maxEntries });
+  for (let key = 0; key < maxEntries; key += 1) await larger.put(`${key}`, Uint8Array.of(1));
   expect(await refusalOf(`--nats ${node.url}`)).toContain("written by a newer version");
   expect(await adminError("status", "--nats", node.url)).toContain("written by a newer version");
-  expect(await larger.list("")).toHaveLength(2);
+  expect(await larger.list("")).toHaveLength(maxEntries);
 });

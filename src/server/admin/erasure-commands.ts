@@ -20,6 +20,7 @@ import type { Store } from "../store/store.ts";
 import { decodeJson } from "../store/stored-json.ts";
 import { type TableId, tables } from "../store/tables.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
+import { soulsFileOf } from "./export.ts";
 
 export const inspectCommand: AdminCommand<ProcessDeps> = {
   operands: ["NAME"],
@@ -100,7 +101,8 @@ async function findPublicKey(store: Store, name: string): Promise<string | undef
 }
 
 async function isResident({ store, options }: ProcessDeps, name: string): Promise<boolean> {
-  const lists = options.soulsFile === undefined ? [] : [readSoulsFile(options.soulsFile)];
+  const file = soulsFileOf(options);
+  const lists = file === undefined ? [] : [readSoulsFile(file)];
   for await (const { value } of store.table(tables.souls).scan())
     lists.push(parseSouls(fromUtf8(value)));
   return lists.some((souls) => souls.ok && souls.value.some((soul) => soul.name === name));

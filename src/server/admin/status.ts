@@ -40,8 +40,7 @@ export const statusCommand: AdminCommand<ProcessDeps> = {
     printRow("table", "entries", "capacity", "used");
     for (const spec of Object.values(tables).toSorted((a, b) => a.name.localeCompare(b.name))) {
       const { length } = await store.table(spec).list("");
-      // A table for a single entry is meant to be full.
-      const used = spec.maxEntries > 1 ? `${Math.floor((100 * length) / spec.maxEntries)}%` : "-";
+      const used = `${Math.floor((100 * length) / spec.maxEntries)}%`;
       printRow(spec.name, `${length}`, `${spec.maxEntries}`, used);
     }
     return accept(undefined);
