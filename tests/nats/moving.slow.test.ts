@@ -87,6 +87,7 @@ test("users in two villages lose nothing on the way to a cluster and back, and n
   async function expectNothingLost(relays: readonly [RunningRelay, RunningRelay]) {
     for (const relay of relays) {
       expect(residentsOf(relay.server)).toEqual(residentsOf(original.server));
+      expect((await relay.shakeHands("eve")).outcome).toMatch(/^1008 blocked/);
       for (const name of [alice.name, bob.name, ...villages.flat()]) {
         const { outcome } = await relay.shakeHands(name, { keyOwner: "mallory" });
         expect(outcome).toBe(`1008 the name ${name} belongs to another key here`);
@@ -101,6 +102,7 @@ test("users in two villages lose nothing on the way to a cluster and back, and n
   }
 
   await writeAndLeave(alice, bob, inFirst);
+  await admin("block", "eve", ...inFirst);
   await original.stop();
   await admin("export", file, ...inFirst);
   await admin("import", file, ...inNats);

@@ -72,7 +72,7 @@ export const unblockCommand: AdminCommand = {
 };
 
 /** Normalises addresses, so that `unblock` finds them in any notation. */
-function parseTarget(text: string): Outcome<string> {
+export function parseTarget(text: string): Outcome<string> {
   if (classifyBlock(text) === undefined)
     return refuse(`${quoted(text)} is not a name, a public key, an IP address or a CIDR`);
   const [address, bits] = readIpRange(text) ?? [];

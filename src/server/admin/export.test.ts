@@ -28,7 +28,7 @@ function setUp() {
   const file = join(folder, "backup.gz");
   const open = (name: string) =>
     createFolderStore({ folder: join(folder, name), clock, log: () => {} });
-  const parsed = parseOptions(["--souls", "off"], {});
+  const parsed = parseOptions(["--souls", "off", "--blocklist", join(folder, "blocklist")], {});
   if (!parsed.ok || parsed.value.type !== "run") throw new Error("wrong options");
   const deps = {
     clock,
@@ -64,6 +64,16 @@ test("every table but the leases arrives, and only the owner can read the file",
   expect((await importInto(target)).ok).toBe(true);
   for (const spec of exportedTables) expect(await target.table(spec).get(key)).toEqual(value);
   expect(await target.table(tables.leases).list("")).toEqual([]);
+});
+
+test("the lines of the blocklist file arrive as blocks", async () => {
+  const { source, target, folder, exportFrom, importInto } = setUp();
+  fs.writeFileSync(join(folder, "blocklist"), "# spam\neve\n203.0.113.6/32\n");
+  await exportFrom(source);
+  await importInto(target);
+  expect(new Set(await target.table(tables.blocks).list(""))).toEqual(
+    new Set(["eve", "203.0.113.6"]),
+  );
 });
 
 test("an imported entry expires when it would have", async () => {

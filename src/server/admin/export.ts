@@ -8,10 +8,13 @@ import { utf8 } from "../../nara/codec/utf8.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { errorReason } from "../base/error-code.ts";
 import { replaceFile } from "../base/replace-file.ts";
+import { readBlocklistFile } from "../entry/blocklist.ts";
 import type { Options } from "../options/options.ts";
 import { lineOfSoul, readSoulsFile } from "../residents/souls-file.ts";
 import type { TableSpec } from "../store/store.ts";
+import { encodeJson } from "../store/stored-json.ts";
 import { tables } from "../store/tables.ts";
+import { parseTarget } from "./blocks.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
 import { type ExportedEntry, encodeExport } from "./export-file.ts";
 
@@ -64,10 +67,8 @@ export const exportCommand: AdminCommand<ProcessDeps> = {
   },
 };
 
-async function* readEntries(
-  { store, options }: ProcessDeps,
-  nowMs: number,
-): AsyncIterable<ExportedEntry> {
+async function* readEntries(deps: ProcessDeps, nowMs: number): AsyncIterable<ExportedEntry> {
+  const { store, options } = deps;
   for (const spec of scanOrder)
     for await (const entry of store.table(spec).scan()) yield { table: spec.name, ...entry };
 
@@ -77,6 +78,22 @@ async function* readEntries(
   const value = utf8(souls.value.map(lineOfSoul).join(""));
   if (value.length > 0)
     yield { table: tables.souls.name, key: String(firstVillage), writtenMs: nowMs, value };
+  if (options.blocklist !== undefined) yield* readFileBlocks(options.blocklist, deps, nowMs);
+}
+
+/** The lines of the blocklist file become ordinary blocks, because the target may have no such file. */
+async function* readFileBlocks(
+  file: string,
+  { store, printError }: ProcessDeps,
+  nowMs: number,
+): AsyncIterable<ExportedEntry> {
+  const lines = readBlocklistFile(file, printError);
+  if (lines === undefined) throw new Error(`${file} cannot be read`);
+  const stored = new Set(await store.table(tables.blocks).list(""));
+  const value = encodeJson({ atMs: nowMs });
+  for (const target of lines.map(parseTarget))
+    if (target.ok && !stored.has(target.value))
+      yield { table: tables.blocks.name, key: target.value, writtenMs: nowMs, value };
 }
 
 /** An earlier export stays until the new one is complete. */

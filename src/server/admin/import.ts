@@ -143,7 +143,7 @@ async function replaceData(
   print(`Imported ${done - expired - overflow.length} entries${skipped}.`);
   if (overflow.length === 0) return accept(undefined);
   return refuse(
-    `${overflow.length} entries did not fit into full tables (${[...new Set(overflow)].join(", ")}). The rest is usable. An export of a stopped server always fits`,
+    `${overflow.length} entries did not fit into full tables (${[...new Set(overflow)].join(", ")}). The rest is usable. An export of a stopped server is smaller`,
   );
 }
 

@@ -92,7 +92,10 @@ export async function openBlocklist(
 }
 
 /** Returns undefined if the file exists but cannot be read. */
-function readBlocklistFile(file: string, warn: (text: string) => void): string[] | undefined {
+export function readBlocklistFile(
+  file: string,
+  warn: (text: string) => void,
+): string[] | undefined {
   try {
     return readFileSync(file, "utf8")
       .split("\n")
