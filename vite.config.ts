@@ -6,11 +6,15 @@ import { defineConfig, type EnvironmentOptions, type Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
 import solid from "vite-plugin-solid";
 import {
+  computeBuildId,
   inlineFileGuard,
   integrityOf,
   precompress,
   repeatableImports,
 } from "./scripts/loading-plugins.ts";
+
+/** For src/worker/protocol-version.ts. */
+const define = { buildId: computeBuildId() };
 
 /** Writes the names and hashes of all files of the app into the service worker, which stores them. */
 const serviceWorker = VitePWA({
@@ -36,6 +40,7 @@ const serviceWorker = VitePWA({
     },
     configureCustomSWViteBuild: (build) => {
       build.logLevel = "warn";
+      build.define = { ...build.define, ...define };
     },
   },
 }).map((plugin): Plugin => ({ ...plugin, applyToEnvironment: ({ name }) => name === "client" }));
@@ -61,8 +66,7 @@ export default defineConfig({
     repeatableImports(),
     precompress(),
   ],
-  // The version of the protocol between pages and their worker (src/worker/protocol.ts).
-  define: { buildTimeS: Math.floor(Date.now() / 1000) },
+  define,
   builder: {},
   build: { outDir: "dist/page" },
   environments: {

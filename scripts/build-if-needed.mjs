@@ -12,7 +12,7 @@ const changedAtMs = (/** @type {string} */ path) =>
 
 const sources = [
   ...["index.html", "village.html", "vite.config.ts", "package.json", "package-lock.json"],
-  ...["src", "public"].flatMap(pathsIn),
+  ...["src", "scripts", "public"].flatMap(pathsIn),
 ];
 // A build writes the first file in its first step, and the second one in its last step.
 const [pageAtMs = 0, serverAtMs = 0] = ["dist/page/index.html", "dist/server/main.js"].map(

@@ -1,6 +1,6 @@
 /** What the build adds so that a page loads quickly and survives failed downloads (docs/explanation/loading.md). */
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -15,6 +15,22 @@ export const integrityOf = (folder: string, file: string): string =>
   `sha256-${createHash("sha256")
     .update(readFileSync(join(folder, file)))
     .digest("base64")}`;
+
+/**
+ * A hash of the page's sources, so that all servers that were built from the same sources have the same id.
+ * It is above 2^48, because the host of a legacy build yields only to a number above its build time.
+ */
+export function computeBuildId(): number {
+  const sources = ["src", "scripts"]
+    .flatMap((folder) =>
+      readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => join(folder, name)),
+    )
+    .filter((path) => !path.startsWith(join("src", "server")) && statSync(path).isFile())
+    .concat("index.html", "village.html", "vite.config.ts", "package-lock.json");
+  const hash = createHash("sha256").update(process.env.VITE_PLAZA_URL ?? "");
+  for (const path of sources.sort()) hash.update(readFileSync(path));
+  return 2 ** 48 + hash.digest().readUIntBE(0, 6);
+}
 
 /**
  * A browser remembers that an address has failed as a module, and waits without end for one that hangs. So

@@ -1,115 +1,120 @@
 /**
- * Installs the service worker, which stores the app, and says when it has stored a newer version.
- * Then it keeps the memories of the nara for a moment, while the nara's worker is replaced
- * (docs/explanation/phone-app.md).
+ * The page's side of updates (docs/explanation/updates.md). The page installs the service worker and checks
+ * for a new build. A new service worker activates by itself, and every page then reloads.
  */
+import { after } from "../adapters/clock.ts";
+import { waitAtMost } from "../nara/base/wait-at-most.ts";
 import { keepTrying } from "../shared/keep-trying.ts";
 
-/** A version of the app that is stored, but not used yet. */
-export interface WaitingVersion {
-  /** It was stored before this page started. */
-  readonly isFoundAtStart: boolean;
-  /** Unless `onlyIfAlone` and there are other tabs, this version takes over and all tabs reload. */
-  takeOver(options: TakeOver): void;
-}
-
-interface TakeOver {
-  /** The new version gets it from {@link collectMemories}. */
-  readonly memories: Blob | undefined;
-  readonly onlyIfAlone: boolean;
-}
-
+/** Pages of one build send these messages to the service worker of the next, so only add to them. */
 export type ToServiceWorker =
-  | ({ readonly type: "take-over" } & TakeOver)
   | { readonly type: "store-missing" }
-  /** The answer goes to the port that comes with the message. */
+  | { readonly type: "hold-memories"; readonly memories: Blob }
+  /** The response goes to the port that comes with the message. */
   | { readonly type: "collect-memories" };
+
+const beforeUpdateEvent = "nara-before-update";
+/** The update goes ahead without the memories if their export takes longer. */
+const exportTimeoutMs = 3000;
 
 /** Browsers have no service workers on pages without HTTPS, and `npm run dev` has none. */
 const container = (): ServiceWorkerContainer | undefined =>
   import.meta.env.PROD ? navigator.serviceWorker : undefined;
 
-/** @param signal ends the calls of `onWaiting`. */
-export function installServiceWorker(
-  onWaiting: (version: WaitingVersion) => void,
-  signal: AbortSignal,
-): void {
-  const serviceWorkers = container();
-  if (serviceWorkers === undefined || signal.aborted) return;
-  // Some private windows forbid it. The page works without it.
-  const register = () => serviceWorkers.register(`${import.meta.env.BASE_URL}service-worker.js`);
-  let watched: ServiceWorkerRegistration | undefined;
-  const install = async (): Promise<void> => {
-    // The browser removes a registration whose first install has failed.
-    const registration = await register();
-    if (registration !== watched) watchVersions(registration, onWaiting, signal);
-    watched = registration;
-    if (!navigator.onLine) return;
-    registration.active?.postMessage({ type: "store-missing" } satisfies ToServiceWorker);
-    if (registration.installing === null) await registration.update();
-    await installed(registration.installing);
-  };
-  let attempts = new AbortController();
-  const installLatest = (): void => {
-    attempts.abort();
-    attempts = new AbortController();
-    void keepTrying(install, attempts.signal);
-  };
-  installLatest();
-  signal.addEventListener("abort", () => attempts.abort());
-  addEventListener("online", installLatest, { signal });
-  // Browsers look for a new version when a page starts, but installed apps are often only resumed.
-  const whenResumed = (): void => {
-    if (document.visibilityState === "visible") installLatest();
-  };
-  document.addEventListener("visibilitychange", whenResumed, { signal });
+/** Some private windows forbid service workers. The page works without one. */
+const findRegistration = async (): Promise<ServiceWorkerRegistration | undefined> =>
+  container()
+    ?.getRegistration()
+    .catch(() => undefined);
+
+const post = (worker: ServiceWorker | null, message: ToServiceWorker): void =>
+  worker?.postMessage(message);
+
+/** The listener can save state that would be lost in {@link reloadForUpdate}. It must be synchronous. */
+export const onBeforeUpdate = (listener: () => void): void =>
+  addEventListener(beforeUpdateEvent, listener);
+
+export function reloadForUpdate(): void {
+  dispatchEvent(new Event(beforeUpdateEvent));
+  location.reload();
 }
 
-/** Rejects if the install fails. */
-const installed = (worker: ServiceWorker | null): Promise<void> =>
-  new Promise((resolve, reject) => {
-    if (worker === null) return resolve();
-    const settle = (): void =>
-      worker.state === "redundant" ? reject(new Error("The install has failed.")) : resolve();
-    worker.addEventListener("statechange", settle, { once: true });
-  });
+export interface UpdateDeps {
+  /** Delays the first install, whose downloads would slow down the first visit. */
+  readonly firstScreenShown: Promise<void>;
+  /** The page of the new build gets them from {@link collectMemories}. */
+  exportMemories(): Promise<Blob | undefined>;
+}
 
-/** The memories that the last version of the app left. They are given to one page only. */
+/** Keeps the page on the build that the server has. Call it once for each page. */
+export async function followUpdates(deps: UpdateDeps): Promise<void> {
+  const serviceWorkers = container();
+  if (serviceWorkers === undefined) return;
+  const handOverMemories = async (): Promise<void> => {
+    const memories = await deps.exportMemories();
+    if (memories) post(serviceWorkers.controller, { type: "hold-memories", memories });
+  };
+  // A page has no controller after a forced reload, although a service worker is installed.
+  let isInstalled = Boolean(serviceWorkers.controller ?? (await findRegistration())?.active);
+  serviceWorkers.addEventListener("controllerchange", () => {
+    if (isInstalled)
+      void waitAtMost({ after }, exportTimeoutMs, handOverMemories()).then(reloadForUpdate);
+    isInstalled = true;
+  });
+  if (!isInstalled) await deps.firstScreenShown;
+
+  let attempts = new AbortController();
+  const checkForUpdate = (): void => {
+    attempts.abort();
+    attempts = new AbortController();
+    void keepTrying(() => installLatest(serviceWorkers), attempts.signal);
+  };
+  checkForUpdate();
+  addEventListener("online", checkForUpdate);
+  // Installed apps are often only resumed, and browsers do not check for updates then.
+  document.addEventListener("visibilitychange", () => {
+    if (document.visibilityState === "visible") checkForUpdate();
+  });
+}
+
+/**
+ * Resolves unless an update is about to reload the page. Await it before using a link that works only
+ * once.
+ */
+export async function waitForPendingUpdate(): Promise<void> {
+  const registration = await findRegistration();
+  if (!registration?.active) return;
+  await registration.update().catch(() => {});
+  const next = registration.installing ?? registration.waiting;
+  if (next !== null) await reachState(next, ["redundant"]);
+}
+
+/** The memories that the previous build handed over. Only one page gets them. */
 export async function collectMemories(): Promise<Blob | undefined> {
   const serviceWorker = container()?.controller;
-  if (serviceWorker === undefined || serviceWorker === null) return undefined;
+  if (!serviceWorker) return undefined;
   return new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = ({ data }: MessageEvent<Blob | undefined>) => resolve(data);
-    const message: ToServiceWorker = { type: "collect-memories" };
-    serviceWorker.postMessage(message, [port2]);
+    serviceWorker.postMessage({ type: "collect-memories" } satisfies ToServiceWorker, [port2]);
   });
 }
 
-function watchVersions(
-  registration: ServiceWorkerRegistration,
-  onWaiting: (version: WaitingVersion) => void,
-  signal: AbortSignal,
-): void {
-  if (signal.aborted) return;
-  const watch = (worker: ServiceWorker | null, isFoundAtStart: boolean): void => {
-    // The first version in this browser replaces nothing.
-    if (worker === null || registration.active === null) return;
-    const takeOver = (options: TakeOver): void => {
-      const message: ToServiceWorker = { type: "take-over", ...options };
-      worker.postMessage(message);
-      // It is active already if the person has cancelled an earlier reload.
-      if (worker.state === "activated") location.reload();
-    };
-    const followState = (): void => {
-      if (worker.state === "installed") onWaiting({ isFoundAtStart, takeOver });
-      if (worker.state === "activated") location.reload();
-    };
-    worker.addEventListener("statechange", followState, { signal });
-    followState();
-  };
-  watch(registration.waiting, true);
-  const watchNext = (): void => watch(registration.installing, false);
-  registration.addEventListener("updatefound", watchNext, { signal });
-  watchNext();
+/** Rejects if the check or the install fails. */
+async function installLatest(serviceWorkers: ServiceWorkerContainer): Promise<void> {
+  // Registers each time, because the browser removes a registration whose first install has failed.
+  const registration = await serviceWorkers.register(
+    `${import.meta.env.BASE_URL}service-worker.js`,
+  );
+  if (!navigator.onLine) return;
+  if (registration.installing === null) await registration.update();
+  const next = registration.installing;
+  if (next === null) return post(registration.active, { type: "store-missing" });
+  await reachState(next, ["installed", "redundant"]);
+  if (next.state === "redundant") throw new Error("The install has failed.");
 }
+
+const reachState = (worker: ServiceWorker, states: readonly ServiceWorkerState[]): Promise<void> =>
+  new Promise((resolve) => {
+    worker.addEventListener("statechange", () => states.includes(worker.state) && resolve());
+  });

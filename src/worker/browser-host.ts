@@ -68,6 +68,7 @@ export function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
     texts,
     chooseLanguage,
     workerName: scope.name,
+    loadedAtMs: Date.now(),
     storage,
     store: createSoulStore(storage, texts),
     locks,

@@ -1,21 +1,14 @@
 /** Connects a page to the host of its nara. */
 import { after } from "../adapters/clock.ts";
 import type { Language } from "../locales/languages.ts";
+import { reloadForUpdate } from "./app-updates.ts";
 import { createHostLink, type HostLink } from "./host-link.ts";
 import { choosePageLocks, openWorker } from "./open-worker.ts";
-import { protocolVersion } from "./protocol.ts";
 
 export type { HostTrouble } from "./host-link.ts";
 
-export interface HostConnection extends Omit<HostLink, "leave"> {
-  /**
-   * Loads the page again, because the host has a newer protocol. Returns false if that was done
-   * before and did not help. Then the page must tell the person.
-   */
-  reload(): boolean;
-}
-
-const reloadedAtProtocol = "nara: reloaded at protocol";
+/** If a reload has not brought the current build, the next one follows after this time. */
+const reloadIntervalMs = 15_000;
 
 /**
  * The first `hello()` opens the worker. After that, the host learns when this page closes or returns.
@@ -30,15 +23,18 @@ export function connectToHost(
   bringsNara: boolean,
   language: Language,
   invitation?: string,
-): HostConnection {
+): Omit<HostLink, "leave"> {
   const link = createHostLink({
     clock: { after },
     locks: choosePageLocks(),
     origin: location.origin,
+    loadedAtMs: Date.now(),
+    reload: reloadOutdatedPage,
     bringsNara,
     invitation,
     language,
-    pageLock: `page ${[...crypto.getRandomValues(new Uint32Array(4))].join("-")}`,
+    // The prefix tells this page from a legacy one (legacy-pages.ts).
+    pageLock: `tab ${[...crypto.getRandomValues(new Uint32Array(4))].join("-")}`,
     // Timers of hidden pages are slow, so these cannot tell whether a worker is silent.
     openWorker: (isLastSilent, mayHang) =>
       openWorker(workerName, isLastSilent && document.visibilityState === "visible", mayHang),
@@ -61,18 +57,13 @@ export function connectToHost(
     onMessage: link.onMessage,
     onTrouble: link.onTrouble,
     hello: link.hello,
-    reload: () => {
-      try {
-        if (sessionStorage.getItem(reloadedAtProtocol) === String(protocolVersion)) return false;
-        sessionStorage.setItem(reloadedAtProtocol, String(protocolVersion));
-      } catch {
-        // Without storage, the page could reload for ever.
-        return false;
-      }
-      location.reload();
-      return true;
-    },
   };
+}
+
+function reloadOutdatedPage(): void {
+  const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
+  const delayMs = navigation?.type === "reload" ? reloadIntervalMs - performance.now() : 0;
+  setTimeout(reloadForUpdate, delayMs);
 }
 
 /**

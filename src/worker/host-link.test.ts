@@ -1,7 +1,13 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { createVirtualClock } from "../nara/testing/virtual-clock.ts";
 import { createHostLink, type HostTrouble, type WorkerPort } from "./host-link.ts";
-import { protocolVersion, type ToHost, type ToLink, type ToPage } from "./protocol.ts";
+import {
+  hostIsEnding,
+  protocolVersion,
+  type ToHost,
+  type ToLink,
+  type ToPage,
+} from "./protocol.ts";
 import { createMemoryLocks } from "./testing/memory-locks.ts";
 
 const welcome: ToPage = { type: "welcome", protocol: protocolVersion, epoch: "e1" };
@@ -15,6 +21,7 @@ test("a page takes its lock before it says hello, and holds it", async () => {
     {
       type: "hello",
       protocol: protocolVersion,
+      loadedAtMs: 1000,
       pageLock: "page 1",
       bringsNara: false,
       language: "en",
@@ -116,11 +123,11 @@ test("a worker that cannot be loaded is reported and opened again", async () => 
   expect(page.troubles.at(-1)).toBeUndefined();
 });
 
-test("a host of an older protocol may end, and the page says hello to the next one", async () => {
+test("when an outdated host ends, the page says hello to the next one", async () => {
   const page = setUp();
   page.link.hello();
   await page.clock.settle();
-  page.workers[0]?.tell({ ...welcome, protocol: protocolVersion - 1 });
+  page.workers[0]?.tell({ ...welcome, protocol: hostIsEnding });
   expect(page.heard).toEqual([]);
   expect(page.troubles.map((trouble) => trouble?.type)).toEqual(["outdated"]);
   await page.clock.advance(500);
@@ -154,12 +161,13 @@ test("a page in the back/forward cache does not say hello to a new worker", asyn
   expect(page.workers[0]?.said.at(-1)).toEqual({ type: "leaving" });
 });
 
-test("the page gets the welcome of a newer host, because it must reload", async () => {
+test("the page reloads when a host of another build stays", async () => {
   const page = setUp();
   page.link.hello();
   await page.clock.settle();
   page.workers[0]?.tell({ ...welcome, protocol: protocolVersion + 1 });
-  expect(page.heard).toEqual([{ ...welcome, protocol: protocolVersion + 1 }]);
+  expect(page.heard).toEqual([]);
+  expect(page.reload).toHaveBeenCalledOnce();
 });
 
 interface FakeWorker {
@@ -200,7 +208,10 @@ function setUp({ hasLocks = true } = {}) {
       },
     };
   };
+  const reload = vi.fn();
   const link = createHostLink({
+    reload,
+    loadedAtMs: 1000,
     clock,
     locks: hasLocks ? locks : undefined,
     origin: "https://nara.example",
@@ -211,5 +222,5 @@ function setUp({ hasLocks = true } = {}) {
   });
   link.onMessage((message) => heard.push(message));
   link.onTrouble((trouble) => troubles.push(trouble));
-  return { clock, locks, workers, heard, troubles, link };
+  return { clock, locks, workers, heard, troubles, link, reload };
 }

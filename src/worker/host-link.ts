@@ -7,6 +7,7 @@ import type { Language } from "../locales/languages.ts";
 import type { Cancel, Clock } from "../nara/base/ports.ts";
 import type { Locks } from "./locks.ts";
 import {
+  hostIsEnding,
   type NaraCopy,
   protocolVersion,
   type ToHost,
@@ -46,6 +47,7 @@ export interface HostLinkParts {
   /** Undefined where there are no Web Locks. */
   readonly locks: Locks | undefined;
   readonly origin: string;
+  readonly loadedAtMs: number;
   /** Different for every page. */
   readonly pageLock: string;
   readonly bringsNara: boolean;
@@ -56,12 +58,14 @@ export interface HostLinkParts {
    * @param mayHang several workers have neither answered nor failed, so the download of their script may hang.
    */
   openWorker(isLastSilent: boolean, mayHang: boolean): WorkerPort;
+  /** Called when the host has another build, and the page is the outdated one. */
+  reload(): void;
 }
 
 /** How long the host may take to answer a hello. The time doubles after each timeout. */
 const firstTimeoutMs = 5000;
 const maxTimeoutMs = 40_000;
-/** Time for a host of an older version to say chau and end. */
+/** Time for an outdated host to say chau and end. */
 const oldHostStopMs = 500;
 
 export function createHostLink(parts: HostLinkParts): HostLink {
@@ -116,8 +120,10 @@ export function createHostLink(parts: HostLinkParts): HostLink {
     if (message.type === "welcome") {
       cancelTimeout?.();
       cancelTimeout = undefined;
-      if (message.protocol < protocolVersion) {
-        awaitNewerHost();
+      if (message.protocol !== protocolVersion) {
+        reportTrouble({ type: "outdated" });
+        if (message.protocol !== hostIsEnding) parts.reload();
+        else cancelTimeout = parts.clock.after(oldHostStopMs, reopenWorker);
         return;
       }
       timeoutMs = firstTimeoutMs;
@@ -130,12 +136,6 @@ export function createHostLink(parts: HostLinkParts): HostLink {
     cancelTimeout?.();
     cancelTimeout = undefined;
     hello();
-  };
-
-  /** A host of an older version ends after our hello. The next one has our version. */
-  const awaitNewerHost = (): void => {
-    reportTrouble({ type: "outdated" });
-    cancelTimeout = parts.clock.after(oldHostStopMs, reopenWorker);
   };
 
   const reopenWorker = (): void => {
@@ -188,10 +188,11 @@ export function createHostLink(parts: HostLinkParts): HostLink {
   const sendHello = (pageLock: string): void => {
     if (worker === undefined) return;
     const { outlivesPages } = worker;
-    const { origin, bringsNara, invitation, language } = parts;
+    const { origin, loadedAtMs, bringsNara, invitation, language } = parts;
     worker.post({
       type: "hello",
       protocol: protocolVersion,
+      loadedAtMs,
       pageLock,
       outlivesPages,
       origin,

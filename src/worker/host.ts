@@ -10,7 +10,7 @@
  * | the last page leaves, and the worker ends with it | says chau immediately |
  * | the page that owns the worker leaves, and others remain | closes the worker without a chau; another page continues the nara |
  * | the server's first answer shows that the nara has started with a wrong time | starts the nara again |
- * | a page with a newer protocol says hello | tells its pages, says chau and closes; the newer worker takes over |
+ * | a page of another build, loaded after the host, says hello | tells its pages to reload, says chau and closes |
  */
 import { bytesToHex } from "@noble/hashes/utils.js";
 import type { ServerTime } from "../adapters/server-time.ts";
@@ -23,11 +23,19 @@ import type { HostLanguage } from "./host-language.ts";
 import { createNaraCopies } from "./nara-copies.ts";
 import { createNaraRunner, type NaraRunnerParts } from "./nara-runner.ts";
 import { parseToHost } from "./parse-to-host.ts";
-import { type CommandName, type PagePort, protocolVersion, type ToHost } from "./protocol.ts";
+import {
+  type CommandName,
+  hostIsEnding,
+  type PagePort,
+  protocolVersion,
+  type ToHost,
+} from "./protocol.ts";
 
 export interface HostParts extends Omit<NaraRunnerParts, "onState" | "onDelta">, HostLanguage {
   /** How the clock is corrected, if it is. */
   readonly time?: Pick<ServerTime, "offsetMs" | "onChange">;
+  /** When the worker was loaded, by the clock of the device. */
+  readonly loadedAtMs: number;
   /** Ends the worker. */
   close(): void;
 }
@@ -155,12 +163,14 @@ export function createHost(parts: HostParts): Host {
   };
 
   const receiveHello = (page: ConnectedPage, hello: Extract<ToHost, { type: "hello" }>): void => {
-    if (hello.protocol > protocolVersion) {
-      makeRoomForNewerHost(hello.protocol);
+    const isOtherBuild = hello.protocol !== protocolVersion;
+    // Whichever was loaded later has the build that is served now.
+    if (isOtherBuild && hello.loadedAtMs > parts.loadedAtMs) {
+      yieldToBuild(hello.protocol);
       return;
     }
     page.port.post({ type: "welcome", protocol: protocolVersion, epoch });
-    if (hello.protocol < protocolVersion) {
+    if (isOtherBuild) {
       removePage(page);
       return;
     }
@@ -186,10 +196,10 @@ export function createHost(parts: HostParts): Host {
     });
   };
 
-  /** Pages of this version reload. All that have not said hello open a new worker. */
-  const makeRoomForNewerHost = (protocol: number): void => {
+  /** Pages of this build reload. All that have not said hello open a new worker. */
+  const yieldToBuild = (protocol: number): void => {
     for (const page of pages) {
-      const shownProtocol = page.updates === "nothing" ? 0 : protocol;
+      const shownProtocol = page.updates === "nothing" ? hostIsEnding : protocol;
       page.port.post({ type: "welcome", protocol: shownProtocol, epoch });
     }
     pages.clear();

@@ -119,6 +119,8 @@ function setUp() {
       clock: profile.clock,
       locks: profile.locks,
       origin: "https://nara.example",
+      loadedAtMs: 1000,
+      reload: () => {},
       pageLock: `page ${tabs}`,
       bringsNara: false,
       language: "en",

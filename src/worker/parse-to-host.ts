@@ -30,6 +30,7 @@ const earlierLife = v.object({
 const hello = v.object({
   type: v.literal("hello"),
   protocol: wholeNumber(),
+  loadedAtMs: wholeNumber(),
   pageLock: text,
   outlivesPages: v.boolean(),
   origin: webOrigin,
@@ -44,6 +45,8 @@ const hello = v.object({
 const otherProtocolHello = v.object({
   type: v.literal("hello"),
   protocol: wholeNumber(),
+  // Legacy pages do not send it, and are always outdated.
+  loadedAtMs: v.optional(wholeNumber(), 0),
 });
 
 const leaving = v.object({ type: v.literal("leaving") });

@@ -7,16 +7,16 @@
  * |---|---|
  * | nothing: it only connects | `started`. If the page knew another host, it says `hello` |
  * | `hello` | `welcome`, then one `state` (snapshot) |
- * | `hello` of an older protocol | only `welcome`; the page reloads |
- * | `hello` of a newer protocol | only `welcome`. Pages that have said hello get the newer number and reload. Others get 0 and open a new worker. Then the host ends |
+ * | `hello` of another build, loaded before the host | only `welcome`; the page is outdated and reloads |
+ * | `hello` of another build, loaded after the host | the host is outdated and ends. Its pages get a `welcome` of the other build and reload. Others get `hostIsEnding` and open a new worker |
  * | `command` | `result` with the same `id` |
  * | `leaving` | nothing |
  * After the snapshot come `delta`s, at most one per frame, numbered by `seq` without gaps.
  * `epoch` is random for each start of a host. A page that sees a new one says hello again.
  * While there are several pages, each gets a `copy` of the nara every minute, for the next host
  * (docs/explanation/hosts.md).
- * `protocol` is the version of this protocol. Each build has its own, so pages and hosts of different
- * builds never talk to each other: after an update, old pages reload, and an old host ends.
+ * `protocol` identifies the build. Pages and hosts of different builds exchange only `hello` and `welcome`,
+ * so `protocol` and `loadedAtMs` must keep their meaning in all builds (docs/explanation/updates.md).
  */
 
 import type { Language } from "../locales/languages.ts";
@@ -50,17 +50,16 @@ export { viewPartOf, withDelta } from "../nara/view/view-parts.ts";
 export type * from "./commands.ts";
 export type { MemoryChoice } from "./memory-choice.ts";
 export type { KeptPostcard } from "./outbox.ts";
+export { hostIsEnding, protocolVersion } from "./protocol-version.ts";
 export type { SettingChange, Settings } from "./settings.ts";
 export type { StorageState } from "./storage.ts";
-
-/** Unix seconds, set by vite.config.ts. There is no such constant in tests. */
-declare const buildTimeS: number;
-export const protocolVersion = typeof buildTimeS === "undefined" ? 1 : buildTimeS;
 
 export type ToHost =
   | {
       readonly type: "hello";
       readonly protocol: number;
+      /** When the page was loaded, by the clock of the device. */
+      readonly loadedAtMs: number;
       /** Name of the Web Lock that the page holds while it is open; "" where there are no locks. */
       readonly pageLock: string;
       /** The worker runs on for a while after its last page has closed (`extendedLifetime`). */

@@ -1,6 +1,7 @@
 /**
  * Stores the whole app and serves it, so that it opens without a connection, and page and worker
- * always have the same version (docs/explanation/phone-app.md).
+ * always have the same version (docs/explanation/updates.md). A new build replaces the present one as soon
+ * as it is stored. It does not wait for open pages, because a broken or frozen one would block the update.
  */
 import { cacheNames } from "workbox-core";
 import {
@@ -12,6 +13,8 @@ import {
 } from "workbox-precaching";
 import { viewAt } from "../shared/addresses.ts";
 import type { ToServiceWorker } from "./app-updates.ts";
+import { rescueLegacyPages } from "./legacy-pages.ts";
+import { protocolVersion } from "./protocol-version.ts";
 import { showNotifications } from "./show-notifications.ts";
 
 declare const self: ServiceWorkerGlobalScope & {
@@ -24,6 +27,8 @@ const folder = new URL(".", location.href).pathname;
 
 const files = [...self.__WB_MANIFEST];
 
+// Before the precache, because the first listener that responds to a request wins.
+rescueLegacyPages(self);
 precacheAndRoute(files, {
   // The page is the same whatever its address says after the `?`.
   ignoreURLParametersMatching: [/./],
@@ -60,26 +65,53 @@ async function storeMissing(): Promise<void> {
   }
 }
 
-// Takes control of pages that are already open, so that a new version waits for them.
-self.addEventListener("activate", (event) => event.waitUntil(self.clients.claim()));
+/**
+ * Hold-down time: the build that was just replaced cannot return sooner. During a rolling restart, the
+ * servers of a cluster offer two builds, and pages would reload each time they reach the other one.
+ */
+const holdDownMs = 5 * 60_000;
+/** The name of a cache, and of its only entry. */
+const lastUpdateKey = "last-update";
 
-/** What the nara of the last version remembered, until a page of this version collects it. */
+/** Other builds read it, so only add to it. */
+interface LastUpdate {
+  readonly from: number | undefined;
+  readonly to: number;
+  readonly atMs: number;
+}
+
+const readLastUpdate = async (): Promise<LastUpdate | undefined> =>
+  (await caches.match(lastUpdateKey, { cacheName: lastUpdateKey }))?.json();
+
+async function install(): Promise<void> {
+  const last = await readLastUpdate();
+  // The page retries a failed install, so a rollback is only delayed.
+  if (last?.from === protocolVersion && Math.abs(Date.now() - last.atMs) < holdDownMs)
+    throw new Error("This build was replaced a moment ago.");
+  await self.skipWaiting();
+}
+
+async function activate(): Promise<void> {
+  // Pages reload when their controller changes.
+  await self.clients.claim();
+  const from = (await readLastUpdate())?.to;
+  if (from === protocolVersion) return;
+  const update: LastUpdate = { from, to: protocolVersion, atMs: Date.now() };
+  await (await caches.open(lastUpdateKey)).put(lastUpdateKey, new Response(JSON.stringify(update)));
+}
+
+self.addEventListener("install", (event) => event.waitUntil(install()));
+self.addEventListener("activate", (event) => event.waitUntil(activate()));
+
+/** What the nara of the previous build remembered, until a page of this build collects it. */
 let memories: Blob | undefined;
 
 self.addEventListener("message", (event) => {
   const message = event.data as ToServiceWorker;
-  if (message.type === "store-missing") return event.waitUntil(storeMissing());
-  if (message.type === "take-over") return event.waitUntil(takeOver(message));
-  event.ports[0]?.postMessage(memories);
-  memories = undefined;
+  if (message.type === "store-missing") event.waitUntil(storeMissing());
+  if (message.type === "hold-memories") memories = message.memories;
+  if (message.type === "collect-memories") {
+    event.ports[0]?.postMessage(memories);
+    memories = undefined;
+  }
 });
-
-async function takeOver({
-  memories: given,
-  onlyIfAlone,
-}: Extract<ToServiceWorker, { type: "take-over" }>): Promise<void> {
-  const pages = await self.clients.matchAll({ type: "window", includeUncontrolled: true });
-  if (onlyIfAlone && pages.length > 1) return;
-  memories = given;
-  await self.skipWaiting();
-}

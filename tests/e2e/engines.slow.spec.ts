@@ -4,6 +4,7 @@ import { expect, type LaunchOptions, test } from "@playwright/test";
 import { startChromium } from "./engines/chromium.ts";
 import type { Engine, Tab } from "./engines/engine.ts";
 import { startFirefox } from "./engines/firefox.ts";
+import { click, nameOfNara, textOf } from "./engines/tab-actions.ts";
 import { startWebKit } from "./engines/webkit.ts";
 import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startServer } from "./support/server.ts";
@@ -95,17 +96,6 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
   });
 }
 
-async function nameOfNara(tab: Tab): Promise<string> {
-  await expect.poll(() => textOf(tab, "[data-me]")).not.toBe("");
-  return String(await tab.evaluate(`document.querySelector("[data-me]").dataset.me`));
-}
-
-/** The text of the first element that matches the selector; "" if there is none. */
-async function textOf(tab: Tab, selector: string): Promise<string> {
-  const expression = `document.querySelector(${JSON.stringify(selector)})?.textContent.trim() ?? ""`;
-  return String(await tab.evaluate(expression));
-}
-
 /**
  * Goes through the list of neighbours. WebKit's driver hides the page, and a hidden page plays no scenes,
  * so nobody may stand on the hill.
@@ -113,12 +103,4 @@ async function textOf(tab: Tab, selector: string): Promise<string> {
 async function openPageOf(tab: Tab, name: string): Promise<void> {
   await click(tab, "nav a", "Neighbours");
   await click(tab, `main a[href$="/nara/${name}"]`, "");
-}
-
-/** Waits for an element that matches the selector and contains this text, and clicks it. */
-async function click(tab: Tab, selector: string, text: string): Promise<void> {
-  const expression = `[...document.querySelectorAll(${JSON.stringify(selector)})]
-    .filter((element) => element.textContent.includes(${JSON.stringify(text)}))
-    .slice(0, 1).map((element) => element.click()).length`;
-  await expect.poll(() => tab.evaluate(expression)).toBe(1);
 }

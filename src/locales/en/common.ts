@@ -115,8 +115,6 @@ export const broken = {
 export const client = {
   restarted: "Your nara just restarted. Try again.",
   noAnswer: "Your nara didn't respond. Try again.",
-  outdated:
-    "This page is out of date, and reloading didn't help. Close all its tabs, then open it again.",
   trouble: {
     unreachable: "Couldn't load your nara. Check your connection.",
     outdated: "Updating your nara…",

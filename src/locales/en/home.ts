@@ -128,10 +128,6 @@ export const notices = {
   ],
   bringBack: <Part>(former: Part) => ["Bring back ", former],
   dismiss: "Dismiss",
-  newVersion: "A new version is available.",
-  update: "Update",
-  updateAnyway: "Update anyway",
-  updating: "Updating…",
 };
 
 /** How the page is installed as an app. */

@@ -116,8 +116,6 @@ export const broken: typeof english.broken = {
 export const client: typeof english.client = {
   restarted: "Tu nara se acaba de reiniciar. Vuelve a intentarlo.",
   noAnswer: "Tu nara no ha respondido. Vuelve a intentarlo.",
-  outdated:
-    "Esta página no se actualiza al recargarla. Cierra todas sus pestañas y vuelve a abrirla.",
   trouble: {
     unreachable: "No se pudo cargar tu nara. Revisa tu conexión.",
     outdated: "Actualizando tu nara…",

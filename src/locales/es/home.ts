@@ -114,10 +114,6 @@ export const notices: typeof english.notices = {
   replaced: (present, former) => ["Ahora vive aquí ", present, " en lugar de ", former, "."],
   bringBack: (former) => ["Recuperar a ", former],
   dismiss: "Ocultar",
-  newVersion: "Hay una nueva versión.",
-  update: "Actualizar",
-  updateAnyway: "Actualizar de todos modos",
-  updating: "Actualizando…",
 };
 
 export const install: typeof english.install = {

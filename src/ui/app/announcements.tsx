@@ -11,7 +11,6 @@ import { reportVisits } from "../features/dreams/visits.ts";
 import { keepSouvenirs } from "../features/post/album/keep-souvenirs.ts";
 import { recordMeetings } from "../features/residents/residents.tsx";
 import { StorageNotice } from "../features/settings/storage-notice.tsx";
-import { UpdateNotice } from "./update-notice.tsx";
 
 export const Announcements = () => {
   const { client, ...page } = usePage();
@@ -22,10 +21,5 @@ export const Announcements = () => {
   reportVisits();
   followNotifications();
   recordMeetings(createMemo(() => dayOf(page.now())));
-  return (
-    <>
-      <StorageNotice />
-      <UpdateNotice />
-    </>
-  );
+  return <StorageNotice />;
 };

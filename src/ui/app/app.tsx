@@ -14,6 +14,7 @@ import { clearOnSignOut } from "../features/devices/clear-on-sign-out.ts";
 import { createTakeOver } from "../features/devices/take-over.ts";
 import { AfterNaraChoice } from "../features/handover/handover-hooks.tsx";
 import { guardNote } from "../features/notebook/guard-note.ts";
+import { keepUpToDate } from "./keep-up-to-date.ts";
 import { loadLater } from "./load-later.tsx";
 import { Views } from "./views.tsx";
 
@@ -34,6 +35,7 @@ export const App = (props: AppProps) => {
   const context = createPageContext(props.host, props.catalogue, props.installer);
   guardNote(context);
   clearOnSignOut(context);
+  keepUpToDate(context);
   createEffect(createTakeOver(context.client, document));
   return (
     <PageContextProvider.Provider value={context}>

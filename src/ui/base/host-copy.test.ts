@@ -55,9 +55,3 @@ test("a snapshot of a new epoch replaces the copy", () => {
   expect(known.epoch).toBe("b");
   expect(applyMessage(known, delta(1, "b")).kind).toBe("changed");
 });
-
-test("a page is outdated when its host speaks another protocol version", () => {
-  expect(
-    applyMessage(emptyCopy, { type: "welcome", protocol: protocolVersion + 1, epoch: "a" }).kind,
-  ).toBe("outdated");
-});

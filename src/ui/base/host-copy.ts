@@ -2,7 +2,7 @@
  * The page's copy of the host's state: one snapshot, then deltas without a gap
  * (src/worker/protocol.ts). Pure functions.
  */
-import { type HostState, protocolVersion, type ToPage, withDelta } from "../../worker/protocol.ts";
+import { type HostState, type ToPage, withDelta } from "../../worker/protocol.ts";
 
 export interface HostCopy {
   /** "" until the host's first welcome. */
@@ -16,16 +16,13 @@ export type ApplyResult =
   | { readonly kind: "same" }
   | { readonly kind: "changed"; readonly copy: HostCopy }
   /** A message is missing, or the host is another one: the page must say hello again. */
-  | { readonly kind: "gap" }
-  /** The host speaks another version of the protocol. */
-  | { readonly kind: "outdated" };
+  | { readonly kind: "gap" };
 
 export const emptyCopy: HostCopy = { epoch: "", seq: 0, host: { status: "starting" } };
 
 export const applyMessage = (copy: HostCopy, message: ToPage): ApplyResult => {
   switch (message.type) {
     case "welcome":
-      if (message.protocol !== protocolVersion) return { kind: "outdated" };
       return message.epoch === copy.epoch
         ? { kind: "same" }
         : { kind: "changed", copy: { ...copy, epoch: message.epoch, seq: 0 } };

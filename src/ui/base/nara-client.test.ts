@@ -17,7 +17,7 @@ const now = 1e12;
 const createQuietHost = () => {
   let listener: (message: ToPage) => void = () => undefined;
   const posted: ToHost[] = [];
-  const heard = { hellos: 0, reloads: 0 };
+  const heard = { hellos: 0 };
   return {
     posted,
     heard,
@@ -29,10 +29,6 @@ const createQuietHost = () => {
     onTrouble: () => undefined,
     hello: () => {
       heard.hellos += 1;
-    },
-    reload: () => {
-      heard.reloads += 1;
-      return true;
     },
   };
 };
@@ -142,13 +138,6 @@ test("a command is refused when the host restarts or does not answer", async () 
   const unheard = client.ask("export-soul", {});
   vi.advanceTimersByTime(20_000);
   expect((await unheard).ok).toBe(false);
-});
-
-test("the page is loaded again when the host speaks another protocol version", () => {
-  const host = createQuietHost();
-  createNaraClient(host, clientTexts);
-  host.say({ type: "welcome", protocol: protocolVersion + 1, epoch: "a" });
-  expect(host.heard.reloads).toBe(1);
 });
 
 test("the page learns that the stored soul cannot be read", () => {

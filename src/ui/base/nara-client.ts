@@ -36,8 +36,6 @@ export interface NaraConnection {
   onTrouble(listener: (trouble: HostTrouble | undefined) => void): void;
   /** Asks the host for a welcome and a snapshot. */
   hello(): void;
-  /** Loads the page again. Returns false if that was done before and did not help. */
-  reload(): boolean;
 }
 
 /** A carried postcard as its sender wrote it. */
@@ -164,9 +162,7 @@ export const createNaraClient = (
       return;
     }
     const step = applyMessage(copy, message);
-    if (step.kind === "outdated") {
-      if (!connection.reload()) setTrouble(texts.outdated);
-    } else if (step.kind === "gap") {
+    if (step.kind === "gap") {
       if (!isHelloSent) connection.hello();
       isHelloSent = true;
     } else if (step.kind === "changed") {

@@ -105,7 +105,6 @@ export const createFakeHost = (first: HostState): FakeHost => {
   return {
     onMessage: (listener) => void listeners.push(listener),
     onTrouble: () => undefined,
-    reload: () => false,
     hello() {
       queueMicrotask(() => {
         send({ type: "welcome", protocol: protocolVersion, epoch: "fake" });

@@ -4,6 +4,12 @@ import type { TimelineEntry } from "../../nara/view/view.ts";
 import { protocolVersion, type ToPage } from "../protocol.ts";
 import { hello, type TestHost, type TestPage } from "./test-host.ts";
 
+const helloOfLaterPage = {
+  type: "hello",
+  protocol: protocolVersion + 1,
+  loadedAtMs: hello.loadedAtMs + 60_000,
+};
+
 /** See docs/explanation/hosts.md. */
 export type HostKind = "shared" | "leading-tab" | "single-page";
 
@@ -93,11 +99,15 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
       expect(host.naras.running()).toHaveLength(1);
     });
 
-    test("a page of an older protocol gets only the version number", async () => {
-      const host = createTestHost();
-      const page = await settled(host, { type: "hello", protocol: protocolVersion - 1 });
-      expect(page.received).toMatchObject([{ type: "welcome", protocol: protocolVersion }]);
-    });
+    test.each([{ loadedAtMs: hello.loadedAtMs }, {}])(
+      "a page of another build that was loaded before the host gets only the version: %o",
+      async (time) => {
+        const host = createTestHost();
+        const page = await settled(host, { ...helloOfLaterPage, loadedAtMs: undefined, ...time });
+        expect(page.received).toMatchObject([{ type: "welcome", protocol: protocolVersion }]);
+        expect(host.closed()).toBe(0);
+      },
+    );
 
     test("a host starts the same soul again for the next page", async () => {
       const host = createTestHost();
@@ -170,10 +180,10 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
         expect(other.received).toHaveLength(before);
       });
 
-      test("the host ends when a page of a newer protocol says hello", async () => {
+      test("the host ends when a page of another build that was loaded later says hello", async () => {
         const host = createTestHost();
         const old = await settled(host);
-        const newer = await settled(host, { type: "hello", protocol: protocolVersion + 1 });
+        const newer = await settled(host, helloOfLaterPage);
         expect(newer.received).toMatchObject([{ type: "welcome", protocol: 0 }]);
         expect(old.received.at(-1)).toMatchObject({
           type: "welcome",
@@ -230,7 +240,7 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
         const host = createTestHost();
         await settled(host);
         const early = host.open();
-        await settled(host, { type: "hello", protocol: protocolVersion + 1 });
+        await settled(host, helloOfLaterPage);
         expect(early.received).toMatchObject([{ type: "welcome", protocol: 0 }]);
       });
 

@@ -70,6 +70,7 @@ export function createTestHost(
   const host = createHost({
     ...language,
     workerName: ownWorker,
+    loadedAtMs: hello.loadedAtMs + 1,
     clock: profile.clock,
     random: {
       bytes: (length) => crypto.getRandomValues(new Uint8Array(length)),
@@ -118,6 +119,7 @@ export const isForPage = (message: ToLink): message is ToPage =>
 export const hello = {
   type: "hello",
   protocol: protocolVersion,
+  loadedAtMs: 1000,
   pageLock: "",
   outlivesPages: false,
   origin: "https://plaza.example",

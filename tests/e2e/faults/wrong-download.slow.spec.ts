@@ -62,9 +62,8 @@ test("an update that meets a foreign page is downloaded again", async ({ page })
   const next = await startServerOf(copyAsNextBuild(), "--residents", "0");
   gateway.forwardTo(next.url);
   gateway.spoil(/index\.html/, faults["a foreign page"], 1);
-  await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
   const isReloaded = page.waitForEvent("load");
-  await page.getByRole("button", { name: "Update" }).click();
+  await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
   await isReloaded;
   expect(gateway.spoiled()).toBe(1);
   expect(await naraNameOn(page)).toBe(name);

@@ -1,11 +1,11 @@
 /** Makes a newer version of the app, without building it again. */
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { integrityOf } from "../../../scripts/loading-plugins.ts";
+import { computeBuildId, integrityOf } from "../../../scripts/loading-plugins.ts";
 import { buildFolder } from "./server.ts";
 
 /**
- * Copies the build and increases its version (`protocolVersion` in src/worker/protocol.ts).
+ * Copies the build and changes its id (src/worker/protocol-version.ts).
  *
  * @returns the new folder. It is inside the project, where the server finds its dependencies.
  */
@@ -17,12 +17,12 @@ export function copyAsNextBuild(): string {
     cpSync(join(buildFolder, part), join(folder, part), { recursive: true });
   }
   const page = join(folder, "page");
-  const [, version = ""] =
-    /protocol>(\d+)/.exec(readFileSync(join(page, "nara-worker.js"), "utf8")) ?? [];
+  const id = computeBuildId();
   for (const name of readdirSync(page, { recursive: true, encoding: "utf8" })) {
     if (!name.endsWith(".js")) continue;
     const text = readFileSync(join(page, name), "utf8")
-      .replaceAll(version, String(Number(version) + 1))
+      // The minifier chooses the notation of a number.
+      .replace(/\b\d\w{9,}/g, (literal) => (Number(literal) === id ? String(id + 1) : literal))
       // The service worker downloads files again if their revisions changed.
       .replace(/"revision":(null|"[^"]*")/g, '"revision":"next"');
     writeFileSync(join(page, name), text);

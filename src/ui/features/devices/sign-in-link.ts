@@ -1,5 +1,6 @@
 /** Links that carry a link code or a recovery key. It is in the fragment, which browsers do not send to the server. */
 import { addressOf } from "../../../shared/addresses.ts";
+import { waitForPendingUpdate } from "../../../worker/app-updates.ts";
 import { basePath, isBehindHash, linkTo } from "../../base/navigation.tsx";
 
 /** @param view `keep` if the nara is the guest of a website */
@@ -16,10 +17,16 @@ export const isKeepAddress = (): boolean => currentAddress() === addressOf("keep
 export const isSignInAddress = (): boolean =>
   currentAddress() === addressOf("signIn") || isKeepAddress();
 
-/** Returns the fragment, and removes it from the address bar and the tab's history. */
-export function takeSecretFromAddress(): string | undefined {
-  if (isBehindHash || !isSignInAddress() || location.hash === "") return undefined;
+export const hasSecretInAddress = (): boolean =>
+  !isBehindHash && isSignInAddress() && location.hash !== "";
+
+/**
+ * Returns the fragment, and removes it from the address bar and the tab's history. A link code works only
+ * once, so it stays there if an update is about to reload the page.
+ */
+export async function takeSecretFromAddress(): Promise<string> {
   const secret = location.hash;
-  history.replaceState(history.state, "", location.pathname);
+  await waitForPendingUpdate();
+  if (location.hash === secret) history.replaceState(history.state, "", location.pathname);
   return secret;
 }

@@ -11,7 +11,11 @@ import { CodeForm, EnterOrShowCode, ShownCode } from "../devices/codes.tsx";
 import { ConfirmNara } from "../devices/confirm-nara.tsx";
 import { newLinkCode, parseLinkCode } from "../devices/link-code.ts";
 import { canUsePasskeys, readPasskey } from "../devices/passkeys.ts";
-import { isKeepAddress, takeSecretFromAddress } from "../devices/sign-in-link.ts";
+import {
+  hasSecretInAddress,
+  isKeepAddress,
+  takeSecretFromAddress,
+} from "../devices/sign-in-link.ts";
 import {
   parseRecoveryKey,
   receiveSoul,
@@ -60,8 +64,7 @@ export const SignIn = (props: SignInProps) => {
     );
   };
   const readAddress = (): void => {
-    const secret = takeSecretFromAddress();
-    if (secret !== undefined) void search(answer, findBySecret(secret));
+    if (hasSecretInAddress()) void search(answer, takeSecretFromAddress().then(findBySecret));
     else if (isKeptGuest) answer.show(kept.nothingThere);
   };
   onMount(readAddress);

@@ -1,0 +1,27 @@
+/** Builds a commit from the project's history. The build is cached in the temporary folder. */
+import { execFileSync, spawnSync } from "node:child_process";
+import { existsSync, mkdtempSync, renameSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+/** @returns a folder like `dist`, for `startServerOf`. */
+export function buildCommit(commit: string): string {
+  const cached = join(tmpdir(), `nara-tab-build-${commit}`);
+  if (existsSync(join(cached, "dist", "server", "main.js"))) return join(cached, "dist");
+  if (spawnSync("git", ["cat-file", "-e", `${commit}^{commit}`]).status !== 0) {
+    throw new Error(
+      `This test needs commit ${commit}. In a shallow clone, run: git fetch --unshallow`,
+    );
+  }
+  // An interrupted build must not be taken for a complete one.
+  const folder = mkdtempSync(`${cached}-`);
+  const run = (command: string, ...options: string[]) =>
+    execFileSync(command, options, { cwd: folder, env: { ...process.env, NODE_ENV: undefined } });
+  execFileSync("git", ["archive", "--output", join(folder, "source.tar"), commit]);
+  run("tar", "-xf", "source.tar");
+  run("npm", "ci", "--no-audit", "--no-fund");
+  run("npm", "run", "build");
+  rmSync(cached, { recursive: true, force: true });
+  renameSync(folder, cached);
+  return join(cached, "dist");
+}
