@@ -207,7 +207,7 @@ test.for([
   expect([await table.create("new", hello), store.trouble()]).toEqual(["stored", ""]);
 });
 
-const tier = { disk_storage: 200 * 1024 ** 2, streams: -1, max_bytes_required: true };
+const tier = { disk_storage: 400 * 1024 ** 2, streams: -1, max_bytes_required: true };
 
 test.for([
   ["the tier R1", { tiered_limits: { R1: tier } }],
