@@ -5,6 +5,7 @@ import { english } from "../../nara/base/texts.ts";
 import { type Identity, mintIdentity } from "../../nara/identity/identity.ts";
 import { createRecord } from "../../nara/user-data/records.ts";
 import { handoverUrl, parseHandoverFragment } from "../../shared/domain-change.ts";
+import type { RestoreError } from "../devices/recovery-cookie.ts";
 import { keepReplaced, namedSoulOf, recentlyReplaced } from "../identities.ts";
 import { parseSettings } from "../settings.ts";
 import { createSoulStore } from "../soul-store.ts";
@@ -35,9 +36,9 @@ const withAlice = (entries: Entries = record("1", "hello")) => ({
 
 function createOrigin(entries: Entries) {
   const database = createMemoryValues(entries);
-  const jar: { cookie?: Identity | undefined; isOffline?: boolean } = {};
+  const jar: { cookie?: Identity | undefined; error?: RestoreError | undefined } = {};
   const cookie = {
-    restore: async () => (jar.isOffline ? refuse("unavailable" as const) : accept(jar.cookie)),
+    restore: async () => (jar.error ? refuse(jar.error) : accept(jar.cookie)),
     async remove() {
       jar.cookie = undefined;
       return true;
@@ -87,11 +88,17 @@ test("a visitor without a nara goes straight to the new domain", async () => {
   expect([browser.old.contents(), browser.current.contents()]).toEqual([{}, {}]);
 });
 
+test.each(["not-found", "erased"] as const)("so does one whose cookie is %s", async (error) => {
+  const browser = createBrowser({});
+  browser.old.jar.error = error;
+  expect(await browser.open(start, 1)).toBe(newUrl + path);
+});
+
 test("a nara that has only its cookie moves once the server is reachable", async () => {
   const browser = createBrowser({});
-  Object.assign(browser.old.jar, { cookie: alice, isOffline: true });
+  Object.assign(browser.old.jar, { cookie: alice, error: "unavailable" });
   await expect(browser.open(start)).rejects.toThrow("unreachable");
-  browser.old.jar.isOffline = false;
+  browser.old.jar.error = undefined;
   await browser.open(start);
   expect(browser.current.contents()).toEqual(withAlice({}));
   expect(browser.old.jar.cookie).toBeUndefined();

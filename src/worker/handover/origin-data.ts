@@ -55,9 +55,9 @@ export function createOriginData({ database, cookie, nowMs }: OriginDataDeps): O
     if (stored !== undefined) return refuse("the stored soul is unreadable");
     const restored = await cookie.restore();
     if (restored.ok) return accept(restored.value && namedSoulOf(restored.value));
-    return restored.refusal === "not-found"
-      ? accept(undefined)
-      : refuse("the server is unreachable");
+    return restored.refusal === "unavailable"
+      ? refuse("the server is unreachable")
+      : accept(undefined);
   };
 
   return {
