@@ -28,11 +28,12 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
     </Link>
   );
   const hasAuthor = (): boolean => props.card.from.role === "author";
-  const [isUnfolded, setUnfolded] = createSignal(false);
-  const isFolded = (): boolean => props.card.foldedMessage !== undefined && !isUnfolded();
+  // This component may get another card, which must start folded. So it remembers the text, not a flag.
+  const [unfolded, setUnfolded] = createSignal<string>();
+  const isFolded = (): boolean => ![undefined, unfolded()].includes(props.card.foldedMessage);
   let message!: HTMLParagraphElement;
   const unfold = (): void => {
-    setUnfolded(true);
+    setUnfolded(props.card.foldedMessage);
     message.focus();
   };
   const ago = createMemo(() => timeAgo(now(), props.card.atMs));
