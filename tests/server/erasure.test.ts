@@ -1,4 +1,5 @@
 /** Erasure at a real server, whose files are searched afterwards (docs/reference/privacy.md). */
+import { dirname } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { sha256Hex } from "../../src/nara/codec/sha256.ts";
 import { heyThereTopic } from "../../src/nara/events/hey-there.ts";
@@ -101,6 +102,8 @@ test("the operator inspects and erases naras, while the server runs and while it
   await relay.stop();
   expect(tracesIn(folder)).toEqual([]);
 
-  await admin("erase", "bob", "--yes", ...data);
-  expect(Object.values(filesIn(folder)).join()).not.toContain(keyOf("bob"));
+  await admin("block", "bob", ...data);
+  expect(await admin("erase", "bob", "--yes", ...data)).toMatch(/^blocks +2 .*not erased/m);
+  const withKey = Object.entries(filesIn(folder)).filter(([, text]) => text.includes(keyOf("bob")));
+  expect(withKey.map(([path]) => dirname(path))).toEqual(["store/blocks"]);
 });

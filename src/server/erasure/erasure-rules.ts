@@ -17,6 +17,8 @@ import type { NaraSet } from "./tombstones.ts";
 export interface ErasureRule {
   /** What the matching entries are, for `nara-tab inspect`. */
   readonly label: string;
+  /** The matching entries are only listed, and stay as they are. */
+  readonly isRetained?: true;
   /** Whether the key alone shows that the entry must be deleted. */
   matchesKey?(key: string, naras: NaraSet): boolean;
   /** Returns `value` itself if it does not mention the naras, a redacted copy, or undefined to delete the entry. */
@@ -55,9 +57,15 @@ export const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
   backup: { label: "chunks of the residents' backup that mention it", redact: redactBackup },
   villageBackups: { label: "the same, in other villages", redact: redactBackup },
 
+  // The operator must still be able to handle a report, and erasure must not lift a block.
+  reports: { label: "reports by or about it (not erased)", redact: redactReport, isRetained: true },
+  blocks: {
+    label: "blocks (not erased)",
+    matchesKey: (key, naras) => naras.hasName(key) || naras.hasKey(key),
+    isRetained: true,
+  },
+
   erasures: "It has the tombstones.",
-  reports: "The operator must still be able to handle them. They expire after 30 days.",
-  blocks: "Otherwise erasure would lift a block.",
   notified: "Its keys are hashes, which expire after an hour.",
   patters: "It has only keyed hashes, which expire after a day.",
   rendezvous: "Its entries are anonymous and encrypted, and expire after five minutes.",
@@ -70,6 +78,16 @@ export const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
 function redactRegistration(value: Uint8Array, naras: NaraSet): Uint8Array | undefined {
   const key = decodeJson(v.object({ key: v.string() }), value)?.key;
   return key !== undefined && naras.hasKey(key) ? undefined : value;
+}
+
+const partySchema = v.object({ name: v.string(), key: v.string() });
+
+function redactReport(value: Uint8Array, naras: NaraSet): Uint8Array | undefined {
+  const report = decodeJson(v.object({ reporter: partySchema, reported: partySchema }), value);
+  const parties = report ? [report.reporter, report.reported] : [];
+  return parties.some(({ name, key }) => naras.hasName(name) || naras.hasKey(key))
+    ? undefined
+    : value;
 }
 
 function redactRecovery(value: Uint8Array, naras: NaraSet): Uint8Array {

@@ -49,8 +49,10 @@ export async function* findEntries(
 /** Deletes or redacts all entries that mention the naras. Resolves with whether all writes succeeded. */
 export async function purge(store: Store, naras: NaraSet, options: ScanOptions): Promise<boolean> {
   let isComplete = true;
-  for await (const { tableId, rule, key } of findEntries(store, naras, options))
+  for await (const { tableId, rule, key } of findEntries(store, naras, options)) {
+    if (rule.isRetained) continue;
     if (!(await purgeEntry(store.table(tables[tableId]), rule, key, naras))) isComplete = false;
+  }
   return isComplete;
 }
 
@@ -79,7 +81,7 @@ export function withWriteFilter(store: Store, naras: () => NaraSet | undefined):
     table(spec) {
       const table = store.table(spec);
       const rule = rules.get(spec.name);
-      if (rule === undefined) return table;
+      if (rule === undefined || rule.isRetained) return table;
       const filter = async (
         key: string,
         value: Uint8Array,

@@ -70,7 +70,7 @@ export const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff
 /** Shown on the other devices of an erased nara, and after one of its backup files was restored. */
 export const Erased = (props: { readonly name: string }) => {
   const { client } = usePage();
-  const { erased: texts, signOut } = useTexts("devices");
+  const { erased: texts } = useTexts("devices");
   const answer = createAnswer();
   const replaced = fetchReplacedNaras(client);
   return (
@@ -79,17 +79,17 @@ export const Erased = (props: { readonly name: string }) => {
       <div class="leaf">
         <p role="status">{texts.explanation}</p>
         <ReplacedNaras />
-        <Show when={replaced()?.length}>
-          <p class="help">{signOut.alsoReplaced}</p>
+        {/* Signing out would delete the replaced naras too. Bringing one back removes only the erased one. */}
+        <Show when={replaced()?.length === 0}>
+          <button
+            type="button"
+            class="danger"
+            disabled={answer.busy()}
+            onClick={() => void answer.waitFor(client.ask("sign-out", {}))}
+          >
+            {texts.remove}
+          </button>
         </Show>
-        <button
-          type="button"
-          class="danger"
-          disabled={answer.busy()}
-          onClick={() => void answer.waitFor(client.ask("sign-out", {}))}
-        >
-          {texts.remove}
-        </button>
         <Answer answer={answer} />
       </div>
     </main>
