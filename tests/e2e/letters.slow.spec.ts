@@ -136,7 +136,7 @@ test("a letter that arrives in an open conversation can be heard, followed and s
   await log.getByRole("button", { name: "2 letters from" }).click();
   await expect(log.locator(".letter-text p:dir(ltr)")).toHaveText([/^Look/, "Bring a spoon"]);
   await expect(log.locator(".letter-text p:dir(rtl)")).toHaveText(["שלום!"]);
-  await expect(log.getByRole("link")).toHaveAttribute("href", "https://example.org/soup");
+  await expect(log.locator(".letter-text a")).toHaveAttribute("href", "https://example.org/soup");
   await expect(field).toBeFocused();
 
   await log.getByText("Bring a spoon").hover();
