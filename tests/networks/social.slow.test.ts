@@ -394,7 +394,11 @@ test("a nara that has carried a postcard can answer it with a stamp", async () =
   const [ana, bob] = naras as [Nara, Nara];
   expect((await waitFor(clock, ana.sendPostcard("who has my umbrella?"))).ok).toBe(true);
   const [card] = bob.view().postcards.carriedCards;
-  expect(card).toMatchObject({ from: "ana", message: "who has my umbrella?", answer: "" });
+  expect(card).toMatchObject({
+    from: { name: "ana" },
+    message: "who has my umbrella?",
+    answer: "",
+  });
   expect((await waitFor(clock, bob.answerPostcard(card?.id ?? "", "🌸"))).ok).toBe(true);
   expect(bob.view().postcards.carriedCards).toMatchObject([{ answer: "🌸" }]);
   const texts = ana.view().timeline.map(({ text }) => text);
