@@ -1,9 +1,10 @@
 #!/usr/bin/env node
-/** The `nara-tab` command: the page, a plaza and a few naras in one process. `--help` lists the options. */
 import { dirname, join } from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { createNaraWebApi } from "../nara/nara-web-api.ts";
+/** The `nara-tab` command: the page, a plaza and a few naras in one process. `--help` lists the options. */
+import { errorCode } from "./base/error-code.ts";
 import { createNodeHost } from "./residents/node-host.ts";
 import { createResidentNara } from "./residents/resident-nara.ts";
 import { run } from "./run.ts";
@@ -23,6 +24,11 @@ function onNpmEnded(listener: () => void): void {
   const parent = process.ppid;
   setInterval(() => process.ppid !== parent && listener(), 250).unref();
 }
+
+// The reader of a pipe may stop early, as in `nara-tab status | head`.
+process.stdout.on("error", (error) => {
+  if (errorCode(error) !== "EPIPE") throw error;
+});
 
 await run(
   {
