@@ -28,7 +28,7 @@ test.each([
   ["ws://10.0.0.1/mqtt", secure],
 ])("%s from a page of %s is refused", (url, origin) => {
   const checked = checkPlazaUrl(url, origin, english);
-  expect(checked).toMatchObject({ ok: false, refusal: expect.stringContaining(url) });
+  expect(checked).toMatchObject({ ok: false, refusal: expect.stringContaining("wss://") });
 });
 
 test("an address with a fragment is refused", () => {
