@@ -2,8 +2,6 @@
  * The page's side of updates (docs/explanation/updates.md). The page installs the service worker and checks
  * for a new build. A new service worker activates by itself, and every page then reloads.
  */
-import { after } from "../adapters/clock.ts";
-import { waitAtMost } from "../nara/base/wait-at-most.ts";
 import { keepTrying } from "../shared/keep-trying.ts";
 
 /** Pages of one build send these messages to the service worker of the next, so only add to them. */
@@ -14,8 +12,6 @@ export type ToServiceWorker =
   | { readonly type: "collect-memories" };
 
 const beforeUpdateEvent = "nara-before-update";
-/** The update goes ahead without the memories if their export takes longer. */
-const exportTimeoutMs = 3000;
 
 /** Browsers have no service workers on pages without HTTPS, and `npm run dev` has none. */
 const container = (): ServiceWorkerContainer | undefined =>
@@ -50,15 +46,18 @@ export interface UpdateDeps {
 export async function followUpdates(deps: UpdateDeps): Promise<void> {
   const serviceWorkers = container();
   if (serviceWorkers === undefined) return;
-  const handOverMemories = async (): Promise<void> => {
-    const memories = await deps.exportMemories();
-    if (memories) post(serviceWorkers.controller, { type: "hold-memories", memories });
-  };
+  // The memories are handed over during the install, because the first tab that reloads ends the nara.
+  void serviceWorkers.ready.then((registration) =>
+    registration.addEventListener("updatefound", async () => {
+      const next = registration.installing;
+      const memories = await deps.exportMemories();
+      if (memories !== undefined) post(next, { type: "hold-memories", memories });
+    }),
+  );
   // A page has no controller after a forced reload, although a service worker is installed.
   let isInstalled = Boolean(serviceWorkers.controller ?? (await findRegistration())?.active);
   serviceWorkers.addEventListener("controllerchange", () => {
-    if (isInstalled)
-      void waitAtMost({ after }, exportTimeoutMs, handOverMemories()).then(reloadForUpdate);
+    if (isInstalled) reloadForUpdate();
     isInstalled = true;
   });
   if (!isInstalled) await deps.firstScreenShown;

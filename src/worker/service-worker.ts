@@ -89,6 +89,9 @@ async function install(): Promise<void> {
   if (last?.from === protocolVersion && Math.abs(Date.now() - last.atMs) < holdDownMs)
     throw new Error("This build was replaced a moment ago.");
   await self.skipWaiting();
+  // If a page requests a file while the previous service worker stops, Chromium restarts that one and
+  // postpones the activation by minutes. So ask again.
+  setInterval(() => self.registration.waiting && self.skipWaiting(), 5000);
 }
 
 async function activate(): Promise<void> {

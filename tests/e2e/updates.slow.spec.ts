@@ -40,7 +40,7 @@ test("opening a link updates all tabs, which keep their addresses, drafts and me
   gateway.forwardTo(next.url);
   const reloaded = page.waitForEvent("load");
   const other = await context.newPage();
-  await other.goto(`${gateway.url}/under-the-hood/events#fragment`);
+  await other.goto(`${gateway.url}/about#fragment`);
   await reloaded;
   expect(await naraNameOn(page)).toBe(name);
   await expect(page.getByLabel("Your note")).toHaveValue("milk");
@@ -49,9 +49,10 @@ test("opening a link updates all tabs, which keep their addresses, drafts and me
   await openView(page, "/post");
   await expect(page.getByLabel("Message")).toHaveValue("hello");
   // The neighbour lives on the other server, so the nara has not met it since.
-  const memories = other.getByRole("region", { name: "Events, newest first" });
+  await openView(page, "/under-the-hood/events");
+  const memories = page.getByRole("region", { name: "Events, newest first" });
   await expect(memories.getByText("Pim").first()).toBeVisible();
-  await expect(other).toHaveURL(/#fragment$/);
+  await expect(other).toHaveURL(`${gateway.url}/about#fragment`);
 });
 
 test("a page follows a rollback, but only after the hold-down time", async ({ page }) => {

@@ -1,5 +1,13 @@
 /** Makes a newer version of the app, without building it again. */
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { dirname, join } from "node:path";
 import { computeBuildId, integrityOf } from "../../../scripts/loading-plugins.ts";
 import { buildFolder } from "./server.ts";
@@ -19,13 +27,14 @@ export function copyAsNextBuild(): string {
   const page = join(folder, "page");
   const id = computeBuildId();
   for (const name of readdirSync(page, { recursive: true, encoding: "utf8" })) {
-    if (!name.endsWith(".js")) continue;
-    const text = readFileSync(join(page, name), "utf8")
+    if (!/\.(js|html)$/.test(name)) continue;
+    const text = withNewNames(readFileSync(join(page, name), "utf8"))
       // The minifier chooses the notation of a number.
       .replace(/\b\d\w{9,}/g, (literal) => (Number(literal) === id ? String(id + 1) : literal))
       // The service worker downloads files again if their revisions changed.
       .replace(/"revision":(null|"[^"]*")/g, '"revision":"next"');
-    writeFileSync(join(page, name), text);
+    rmSync(join(page, name));
+    writeFileSync(join(page, withNewNames(name)), text);
   }
   const serviceWorker = join(page, "service-worker.js");
   const withNewHashes = readFileSync(serviceWorker, "utf8").replace(
@@ -35,3 +44,7 @@ export function copyAsNextBuild(): string {
   writeFileSync(serviceWorker, withNewHashes);
   return folder;
 }
+
+/** Browsers cache a script with a hash in its name forever, so a changed one needs another name. */
+const withNewNames = (text: string): string =>
+  text.replace(/(?<=(?:assets|\.)[/\\][\w-]+-[\w-]{8})\.js/g, "next.js");
