@@ -1,7 +1,9 @@
 /** Erasure at a real server, whose files are searched afterwards (docs/reference/privacy.md). */
+
 import { dirname } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { sha256Hex } from "../../src/nara/codec/sha256.ts";
+import { chauTopic } from "../../src/nara/events/chau.ts";
 import { heyThereTopic } from "../../src/nara/events/hey-there.ts";
 import { erasedReason } from "../../src/tunnel/handshake.ts";
 import { tablesWithTraces } from "../support/traces.ts";
@@ -9,7 +11,15 @@ import { admin, adminError } from "./support/admin.ts";
 import { allowSenders, append, mailTo, send, takeMail, unwrap } from "./support/api.ts";
 import { eventually, filesIn, foldersForFile, residentsOf } from "./support/fixtures.ts";
 import { joinPlaza } from "./support/plaza-client.ts";
-import { call, heyThereOf, keyOf, type RunningRelay, startRelay, until } from "./support/relay.ts";
+import {
+  call,
+  chauOf,
+  heyThereOf,
+  keyOf,
+  type RunningRelay,
+  startRelay,
+  until,
+} from "./support/relay.ts";
 
 const newFolder = foldersForFile();
 const name = "alice-erased";
@@ -97,6 +107,10 @@ test("the operator inspects and erases naras, while the server runs and while it
 
   expect(await admin("erase", name, "--yes", ...data)).toContain(`Erased ${name}.`);
   await until(() => client.trouble() !== "");
+  // Without its chau, others would go on routing postcards through it.
+  const listener = await joinPlaza(relay.server, "tool", { filter: chauTopic });
+  listener.publish(chauTopic, chauOf(name));
+  await listener.hear(name);
   expect(await admin("inspect", name, ...data)).toMatch(/^erased .* reserved until/m);
   // The residents write their backup when they stop.
   await relay.stop();

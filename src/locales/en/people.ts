@@ -103,6 +103,8 @@ export const moderation = {
     profile:
       "Whoever runs this site will see this nara's name and nickname, and your nara's name. Its owner isn't notified.",
   },
+  onlyForwarded:
+    "This nara passed the postcard on, but may not have written it. The author is unknown.",
   comment: "What's wrong? (optional)",
   send: "Send report",
   sending: "Sending…",

@@ -99,6 +99,8 @@ export const moderation: typeof english.moderation = {
     profile:
       "Quien administra este sitio verá el nombre y el apodo de este nara, y el nombre del tuyo. No se avisará a la otra persona.",
   },
+  onlyForwarded:
+    "Este nara reenvió la postal, pero puede que no la escribiera. Se desconoce su autor.",
   comment: "¿Cuál es el problema? (opcional)",
   send: "Enviar denuncia",
   sending: "Enviando…",

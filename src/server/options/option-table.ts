@@ -357,7 +357,7 @@ export const optionTable = {
   strangers: {
     value: strangerPolicies.join("|"),
     preset: defaultStrangerPolicy,
-    help: "postcards of naras that are neither friends nor residents; folded: one tap shows the text; hidden: also hides their nicknames and refuses friend requests",
+    help: "postcards of naras that are neither friends nor this server's own residents; folded: one tap shows the text; hidden: also hides their nicknames and refuses friend requests",
     schema: v.picklist(strangerPolicies, "must be shown, folded or hidden"),
   },
   sync: {

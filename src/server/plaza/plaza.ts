@@ -79,15 +79,22 @@ export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Upli
     publish: (one) => publish("", chauTopic, one, 0),
   });
 
-  /** Nobody may speak under the name or key of an erased nara. Only keys end in the padding of base64. */
-  const isErased = (sender: string): boolean =>
-    sender.endsWith("=") ? parts.erasures.hasKey(sender) : parts.erasures.hasName(sender);
+  /**
+   * Nobody may speak under the name or key of an erased nara. Its chau still passes, or others would go on
+   * routing postcards through it. Only keys end in the padding of base64.
+   */
+  const isFromErased = (topic: string, senders: readonly string[]): boolean =>
+    topic !== chauTopic &&
+    senders.some((sender) =>
+      sender.endsWith("=") ? parts.erasures.hasKey(sender) : parts.erasures.hasName(sender),
+    );
 
   uplink?.onFrame(({ topic, payload, retained }) => {
     if (retained || payload.length > limits.connection.packetBytes) return;
     if (topic === keptChauTopic) return void chaus.cancelByLater(fromUtf8(payload), () => true);
     const senders = sendersOf(payload);
-    if (!blocklist.hasNara(...senders) && !senders.some(isErased)) broker.publish(topic, payload);
+    if (!blocklist.hasNara(...senders) && !isFromErased(topic, senders))
+      broker.publish(topic, payload);
   });
   uplink?.onLost((reason) => {
     for (const member of broker.members()) member.close(closeCode.restart, reason);
@@ -151,7 +158,7 @@ export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Upli
           connection.close(closeCode.policy, blocklist.reason);
           return undefined;
         }
-        if (senders.some(isErased)) {
+        if (isFromErased(topic, senders)) {
           // The usual line would write the erased name into the log.
           metrics.refuse("a message of an erased nara");
           warn("plaza", "refused a message of an erased nara");

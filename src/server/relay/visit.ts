@@ -139,11 +139,11 @@ async function stay(
       connection.onClose((reason) => {
         leave();
         newMail.cancel();
+        // Its last request may still be queued, and may withdraw the chau.
+        source.inTurn(() => void chaus.publishAfter(addressKeptMs, keptChau, nara));
         if (parts.erasures.has(name, nara.publicKey)) return;
         parts.names.renew(nara, source.quota);
         log({ level: "info", service: "mesh", text: `${name}'s tunnel ended. ${reason}` });
-        // Its last request may wait for its turn, and may withdraw the chau.
-        source.inTurn(() => void chaus.publishAfter(addressKeptMs, keptChau, nara));
       });
       return call;
     },

@@ -35,10 +35,16 @@ export const ReportSheet = (props: { readonly name: string }) => {
     );
   };
   const [item] = createResource(findItem);
+  const isOnlyForwarded = client.view.postcards.carriedCards.some(
+    ({ id, from }) => id === query.get("postcard") && from.role === "forwarder",
+  );
 
   return (
     <Dialog id="report" title={useTexts("titles").views.report(names.shownName(nara.name))}>
       <Show when={nara.key !== ""} fallback={<p>{texts.gone}</p>}>
+        <Show when={isOnlyForwarded}>
+          <p class="notice">{texts.onlyForwarded}</p>
+        </Show>
         <Show when={hasServer && item.state === "ready"}>
           <Show when={item()} fallback={<p>{texts.gone}</p>}>
             {(found) => <ReportForm nara={nara} item={found()} />}
