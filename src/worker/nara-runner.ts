@@ -310,7 +310,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
   const noticeErasure = async (nara: HostedNara): Promise<void> => {
     const [old, stopsBefore] = [phase, stops];
     if (old.is !== "running" || old.nara !== nara) return;
-    await stopNara(old, true);
+    await stopNara(old);
     await markErased(old, stopsBefore);
     parts.onState();
   };
