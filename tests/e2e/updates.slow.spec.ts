@@ -30,7 +30,10 @@ test("opening a link updates all tabs, which keep their addresses, drafts and me
   tag: "@core",
 }, async ({ page, context }) => {
   const name = await visitAfterBirth(page, gateway.url);
-  await expect(page.getByRole("link", { name: "Pim" }).first()).toBeVisible();
+  await openView(page, "/under-the-hood/events");
+  const memories = page.getByRole("region", { name: "Events, newest first" });
+  const firstEvent = await memories.getByRole("link").last().getAttribute("href");
+  await page.keyboard.press("Escape");
   await appIsStored(page);
   await openView(page, "/post");
   await page.getByLabel("Message").fill("hello");
@@ -48,10 +51,9 @@ test("opening a link updates all tabs, which keep their addresses, drafts and me
   await page.keyboard.press("Escape");
   await openView(page, "/post");
   await expect(page.getByLabel("Message")).toHaveValue("hello");
-  // The neighbour lives on the other server, so the nara has not met it since.
+  // The new server has no residents, so nobody else could have told the nara about this event.
   await openView(page, "/under-the-hood/events");
-  const memories = page.getByRole("region", { name: "Events, newest first" });
-  await expect(memories.getByText("Pim").first()).toBeVisible();
+  await expect(memories.locator(`a[href="${firstEvent}"]`)).toBeVisible();
   await expect(other).toHaveURL(`${gateway.url}/about#fragment`);
 });
 
