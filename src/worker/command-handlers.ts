@@ -20,7 +20,7 @@ import type { HostedNara } from "./hosted-nara.ts";
 import { isSameIdentity, recentlyReplaced } from "./identities.ts";
 import type { NaraRunner, NaraRunnerParts } from "./nara-runner.ts";
 import { isHostCommand } from "./parse-to-host.ts";
-import { copyForRename } from "./stored-user-data.ts";
+import { copyForRename, summariseUserData } from "./stored-user-data.ts";
 import { filterResult } from "./stranger-filter.ts";
 
 type CommandOutcome<Result> = Outcome<Result> | Promise<Outcome<Result>>;
@@ -156,11 +156,14 @@ export function createCommandHandler(
     "start-anew": inTurn(() => runner.changeIdentity(mintIdentity(random.bytes(32)))),
     "replaced-naras": inTurn(async () =>
       accept(
-        (await replacedNaras()).map(({ identity, replacedAtMs, isPinned }) => ({
-          ...describeSoul(identity),
-          replacedAtMs,
-          ...(isPinned && { isPinned }),
-        })),
+        await Promise.all(
+          (await replacedNaras()).map(async ({ identity, replacedAtMs, isPinned }) => ({
+            ...describeSoul(identity),
+            ...(await summariseUserData(parts, identity)),
+            replacedAtMs,
+            ...(isPinned && { isPinned }),
+          })),
+        ),
       ),
     ),
     "bring-back-replaced": inTurn(async ({ id }) => {

@@ -143,6 +143,9 @@ export interface InspectedSoul extends Pick<NaraLooks, "name" | "id" | "aura" | 
 }
 
 export interface ReplacedNara extends InspectedSoul {
+  /** "" for none. */
+  readonly nickname: string;
+  readonly friendCount: number;
   readonly replacedAtMs: number;
   /** It does not expire. */
   readonly isPinned?: boolean;

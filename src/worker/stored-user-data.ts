@@ -1,4 +1,4 @@
-/** Writes the user data of naras that are not running: before a rename, after an erasure, and to migrate version 0.2. */
+/** The user data of naras that are not running: to describe them, before a rename, after an erasure, and to migrate version 0.2. */
 import * as v from "valibot";
 import type { Outcome } from "../nara/base/outcome.ts";
 import type { Clock, Log } from "../nara/base/ports.ts";
@@ -6,6 +6,7 @@ import type { CurrentTexts } from "../nara/base/texts.ts";
 import { identityOf } from "../nara/identity/given-identity.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import { openManners } from "../nara/identity/manners.ts";
+import { friendships } from "../nara/services/friends/contacts.ts";
 import { type Souvenir, souvenirSchema, souvenirs } from "../nara/services/user-data/album.ts";
 import { preferences } from "../nara/services/user-data/preferences.ts";
 import { splitKey, syncSetting } from "../nara/user-data/records.ts";
@@ -40,6 +41,16 @@ export async function copyForRename(
     copiedOnRename.includes(splitKey(key)[0]),
   );
   return (await openUserData(deps, to)).merge(records);
+}
+
+/** What a user recognises a nara by. Unreadable data counts as empty. */
+export async function summariseUserData(deps: StoredUserDataDeps, identity: Identity) {
+  const userData = await openUserData(deps, identity);
+  await userData.load();
+  return {
+    nickname: userData.get(preferences, "nickname")?.nickname ?? "",
+    friendCount: userData.ids(friendships).length,
+  };
 }
 
 /** A failure shows in the state of the storage. */

@@ -1,6 +1,7 @@
 /**
  * Applies the policy for strangers to everything that a host sends to its pages: the view, its deltas and
- * the results of commands. Components therefore need no checks of their own.
+ * the results of commands. The types require a decision for each new part of the view and each new result.
+ * The page also hides the nicknames that it remembers by itself (ui/base/names.ts, ui/base/with-friends.ts).
  *
  * | a stranger's… | `folded` | `hidden` |
  * |---|---|---|
@@ -51,34 +52,97 @@ export function filterDelta(delta: NaraViewDelta, strangers: Rules): NaraViewDel
 
 export function filterResult(command: string, result: unknown, strangers: Rules): unknown {
   if (strangers.policy() !== "hidden") return result;
-  const filter = resultFilters[command as CommandName];
-  return filter === undefined ? result : filter(result as never, strangers);
+  const filter = (resultFilters as Partial<Record<string, Filter<unknown>>>)[command];
+  return filter === undefined ? result : filter(result, strangers);
 }
 
 /** The parts that are the same in a view and in a delta. */
 type WholeParts = Omit<NaraViewDelta, "neighbours" | "drops">;
 
 function filterParts(parts: WholeParts, strangers: Rules): WholeParts {
-  const { postcards, me, timeline, mesh, stash, checkpoints } = parts;
+  const { postcards } = parts;
   if (strangers.policy() === "shown") return {};
-  const cards = postcards && { postcards: filterPostcards(postcards, strangers) };
-  if (strangers.policy() === "folded") return { ...cards };
-  return {
-    ...cards,
-    ...(me && { me: filterTrend(me, strangers) }),
-    ...(timeline && { timeline: filterEntries(timeline, strangers) }),
-    ...(mesh && { mesh: maskNames(mesh, strangers) }),
-    ...(stash && { stash: maskNames(stash, strangers) }),
-    ...(checkpoints && { checkpoints: maskNames(checkpoints, strangers) }),
-  };
+  if (strangers.policy() === "folded")
+    return postcards ? { postcards: filterPostcards(postcards, strangers) } : {};
+  const filters = Object.entries(partFilters) as [keyof WholeParts, Filter<unknown>][];
+  return Object.fromEntries(
+    filters
+      .filter(([name]) => parts[name] !== undefined)
+      .map(([name, filter]) => [name, filter(parts[name], strangers)]),
+  );
 }
 
-/** The commands whose results contain names or text of other naras. */
+type Filter<Value> = (value: Value, strangers: Rules) => Value;
+
+/** These contain no free text of strangers, or their service omits it. */
+type UnfilteredPart =
+  | "acquaintances"
+  | "album"
+  | "clockSkewMs"
+  | "clout"
+  | "dreams"
+  | "friends"
+  | "games"
+  | "memory"
+  | "notifications"
+  | "plant"
+  | "plaza"
+  | "preferences"
+  | "recoveryKeys"
+  | "sync";
+
+const partFilters: {
+  readonly [Name in Exclude<keyof WholeParts, UnfilteredPart>]: Filter<NaraView[Name]>;
+} = {
+  postcards: filterPostcards,
+  me: filterTrend,
+  timeline: filterEntries,
+  mesh: maskNames,
+  stash: maskNames,
+  checkpoints: maskNames,
+};
+
+/** These results are about the user's own naras, about friends or about a nara that the user named, or are exports. */
+type UnfilteredCommand =
+  | "acceptInvitation"
+  | "acquaintance"
+  | "addCookieKey"
+  | "addLinkKey"
+  | "addPasskey"
+  | "answerPostcard"
+  | "conversationWith"
+  | "export-events"
+  | "export-soul"
+  | "exportUserData"
+  | "greetFriend"
+  | "historyWith"
+  | "import-events"
+  | "inspect-soul"
+  | "invite"
+  | "listDreams"
+  | "markRead"
+  | "play"
+  | "playWithFriend"
+  | "preview-rename"
+  | "read-note"
+  | "removeFriend"
+  | "replaced-naras"
+  | "report"
+  | "sendDream"
+  | "sendPostcard"
+  | "setFocused"
+  | "tease"
+  | "unwrap-soul"
+  | "wave"
+  | "wrap-soul"
+  | "writeLetter";
+
+type CommandWithResult = {
+  [Name in CommandName]: keyof NonNullable<CommandResults[Name]> extends never ? never : Name;
+}[CommandName];
+
 const resultFilters: {
-  readonly [Name in CommandName]?: (
-    result: CommandResults[Name],
-    strangers: Rules,
-  ) => CommandResults[Name];
+  readonly [Name in Exclude<CommandWithResult, UnfilteredCommand>]: Filter<CommandResults[Name]>;
 } = {
   checkpoints: maskNames,
   life: maskNames,
@@ -87,7 +151,7 @@ const resultFilters: {
   event(event, strangers) {
     const [shown] = event ? filterEntries([event], strangers) : [];
     if (shown === undefined) return null;
-    const source = strangers.hasName(shown.author) ? "" : shown.source;
+    const source = strangers.isStrangerName(shown.author) ? "" : shown.source;
     return maskNames({ ...shown, source }, strangers);
   },
   beliefs: (beliefs, strangers) =>
@@ -109,7 +173,7 @@ const resultFilters: {
   listSouvenirs: (album, strangers) => album.map((souvenir) => filterSouvenir(souvenir, strangers)),
   // The inviter's name stays, because it is part of the link that the user has opened.
   inspectInvitation: (invitation, strangers) =>
-    strangers.hasKey(invitation.from.key)
+    strangers.isStrangerKey(invitation.from.key)
       ? { ...invitation, from: { ...invitation.from, nickname: "" } }
       : invitation,
 };
@@ -123,7 +187,7 @@ function filterPostcards(postcards: PostcardsView, strangers: Rules): PostcardsV
     hops: mask(card.hops.map(withKnownStamp)),
   });
   const filterCard = (card: CarriedPostcard): CarriedPostcard | [] => {
-    if (card.from.role === "author" && !strangers.hasKey(card.from.key)) return card;
+    if (card.from.role === "author" && !strangers.isStrangerKey(card.from.key)) return card;
     if (hidesStrangers) return [];
     // The user had to unfold the card to answer it.
     return card.answer === "" ? { ...card, message: "", foldedMessage: card.message } : card;
@@ -144,7 +208,7 @@ function filterNeighbour(neighbour: NeighbourView, strangers: Rules): NeighbourV
   if (strangers.policy() !== "hidden") return neighbour;
   if (isHidden(neighbour.name, strangers)) return undefined;
   const shown = filterTrend(neighbour, strangers);
-  if (!strangers.hasKey(neighbour.publicKey)) return shown;
+  if (!strangers.isStrangerKey(neighbour.publicKey)) return shown;
   return {
     ...shown,
     nickname: "",
@@ -159,8 +223,9 @@ const base58Id = /^[1-9A-HJ-NP-Za-km-z]{42,44}$/;
 const exceptEmoji = /(?!\p{VS}|\u200d)\P{Extended_Pictographic}/gu;
 
 /** A trend is named after its founder, and any nara may follow it. */
-const filterTrend = <Looks extends NaraLooks>(looks: Looks, strangers: Rules): Looks =>
-  isHidden(founderOf(looks.trend), strangers) ? { ...looks, trend: "" } : looks;
+function filterTrend<Looks extends NaraLooks>(looks: Looks, strangers: Rules): Looks {
+  return isHidden(founderOf(looks.trend), strangers) ? { ...looks, trend: "" } : looks;
+}
 
 function filterEntries<Entry extends TimelineEntry>(
   entries: readonly Entry[],
@@ -169,7 +234,7 @@ function filterEntries<Entry extends TimelineEntry>(
   return entries.flatMap((entry) => {
     const { id, kind, action, signed, about, actor = "", target = "" } = entry;
     if ([about, actor, target].some((name) => isHidden(name, strangers))) return [];
-    if (signed && !strangers.hasName(actor)) return entry;
+    if (signed && !strangers.isStrangerName(actor)) return entry;
     if (action === "tease") return { ...entry, detail: jokeKeyOfReason("random", id) ?? "" };
     return action === "other" || kind === "seen" ? { ...entry, detail: "" } : entry;
   });
@@ -179,7 +244,7 @@ function filterEntries<Entry extends TimelineEntry>(
 function filterSouvenir(souvenir: Souvenir, strangers: Rules): Souvenir {
   const { kind, authorKey, nara } = souvenir;
   const quotesStranger =
-    kind === "stamp" && (authorKey === undefined || strangers.hasKey(authorKey));
+    kind === "stamp" && (authorKey === undefined || strangers.isStrangerKey(authorKey));
   // `nara` is the user's nara as it was then, which may have had another name.
   const marks = souvenir.marks
     .map((mark) => (mark.nara === nara.name ? mark : maskNames(mark, strangers)))
@@ -189,7 +254,10 @@ function filterSouvenir(souvenir: Souvenir, strangers: Rules): Souvenir {
 
 /** A generated name consists of known words. Any other name is free text. */
 const isHidden = (name: string, strangers: Rules): boolean =>
-  name !== "" && !isGeneratedName(name) && !isVillageResidentName(name) && strangers.hasName(name);
+  name !== "" &&
+  !isGeneratedName(name) &&
+  !isVillageResidentName(name) &&
+  strangers.isStrangerName(name);
 
 function dropHidden<Item extends { readonly name: string }>(
   items: readonly Item[],

@@ -23,9 +23,9 @@ export interface PolicyTracker {
 export interface Strangers {
   policy(): StrangerPolicy;
   /** @param key a public key in base64 */
-  hasKey(key: string): boolean;
+  isStrangerKey(key: string): boolean;
   /** For data that has only a name, such as an event. */
-  hasName(name: string): boolean;
+  isStrangerName(name: string): boolean;
   /** The answer of any other member may have changed. */
   onChange(listener: () => void): Cancel;
 }
@@ -62,16 +62,16 @@ export function identifyStrangers(
   policy: Pick<PolicyTracker, "current" | "onChange">,
 ): Strangers {
   const { me, userData, mesh, keyring } = runtime;
-  const hasKey = (key: string): boolean =>
+  const isStrangerKey = (key: string): boolean =>
     key !== me.publicKey &&
     userData.get(friendships, key) === undefined &&
     !mesh.guides().some(({ publicKey }) => publicKey === key);
   return {
     policy: policy.current,
-    hasKey,
-    hasName(name) {
+    isStrangerKey,
+    isStrangerName(name) {
       const key = name === me.name ? me.publicKey : keyring.keyOf(name);
-      if (key !== undefined) return hasKey(key);
+      if (key !== undefined) return isStrangerKey(key);
       // No other key has claimed the name here, so it stands for a friend who is asleep or far away.
       return !listFriends(userData).some(({ card }) => card.name === name);
     },

@@ -92,9 +92,12 @@ test("a neighbour asks, is accepted, blocked and removed", async ({ browser }) =
   await expect(ben.getByRole("link", { name: "Write a letter" })).toBeVisible();
 
   await button(ben, "Block").click();
+  await expect(ben.getByText("Blocked · Unblock")).toBeVisible();
+  await expect(ben.getByRole("link", { name: "Write a letter" })).toBeHidden();
   await openView(ben, "/settings");
-  await button(ben, `Unblock ${anaName}`).click();
+  await button(ben, `Unblock ${shortName(anaName)}`).click();
   await expect(ben.getByRole("region", { name: "Blocked naras" })).toHaveCount(0);
+  await expect(ben.getByRole("heading", { name: "Settings" })).toBeFocused();
 
   await openView(ben, `/nara/${anaName}`);
   await button(ben, "Remove friend").click();

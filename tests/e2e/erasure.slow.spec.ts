@@ -90,6 +90,10 @@ test("deleting a nara clears all its tabs, and its other devices, links and frie
     await button(friend, "Send letter").click();
     await expect(friend.getByText("can't receive mail any more")).toBeVisible();
     await inspect(friend, "friend");
+    await openView(friend, `/nara/${ana}`);
+    await expect(friend.getByRole("dialog").getByText("Deleted", { exact: true })).toBeVisible();
+    await expect(button(friend, "Remove friend")).toBeVisible();
+    await expect(button(friend, "Block")).toBeHidden();
   });
 });
 

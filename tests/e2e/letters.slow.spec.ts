@@ -167,4 +167,7 @@ test("the postcard of a blocked nara is hidden in Post and in the diary", async 
   await ask(ana, "block", [from.key, benName, false]);
   await ana.getByRole("button", { name: "Show message" }).click();
   await expect(ana.getByRole("main")).toContainText("buy my pebbles");
+  const card = ana.getByRole("listitem").filter({ hasText: "buy my pebbles" });
+  await card.getByRole("link", { name: "Block or report" }).click();
+  await expect(ana.getByRole("dialog")).toContainText("buy my pebbles");
 });

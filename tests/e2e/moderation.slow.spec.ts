@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Browser, expect, type Page, test } from "@playwright/test";
+import { shortName } from "../../src/shared/short-name.ts";
 import { runServer } from "../server/support/server.ts";
 import { complaintsOf } from "./support/axe.ts";
 import { ask, exposeWorkerPort } from "./support/commands.ts";
@@ -38,6 +39,7 @@ test("reports reach the operator, who blocks the sender", async ({ browser }) =>
   const [ana, eve] = [await newPhone(browser), await newPhone(browser)];
   await visitAfterBirth(ana, server.url);
   const eveName = await visitAfterBirth(eve, server.url);
+  await ask(eve, "setPreferences", [{ nickname: "Eve" }]);
   const invitation = await ask(ana, "invite", []);
   await ask(eve, "acceptInvitation", [invitation.code]);
   await ask(eve, "writeLetter", [invitation.from.key, "You smell"]);
@@ -60,14 +62,24 @@ test("reports reach the operator, who blocks the sender", async ({ browser }) =>
   await expect(ana.getByText("Your report has been sent.")).toBeVisible();
   await button(ana, "Block").click();
   await expect(button(ana, "Unblock")).toBeVisible();
+  await expect(ana.getByRole("dialog").getByRole("heading", { level: 2 })).toContainText("Eve");
   await ana.keyboard.press("Escape");
   await expect(card).toBeHidden();
+  await expect(ana.getByRole("main")).toBeFocused();
+
+  await openView(ana, `/letters/${eveName}`);
+  await expect(ana.getByText("Blocked · Unblock")).toBeVisible();
+  await expect(ana.getByLabel("Your letter")).toBeHidden();
+  await openView(ana, "/settings");
+  await button(ana, `Unblock Eve (${shortName(eveName)})`).click();
+  await expect(ana.getByRole("heading", { name: "Settings" })).toBeFocused();
 
   const reports = await administer("reports");
   expect(reports).toMatch(new RegExp(`letter +proven +${eveName}`));
   expect(reports).toMatch(new RegExp(`postcard +proven +${eveName}`));
   expect(await administer("block", eveName)).toContain(`the key of ${eveName}`);
   await expect(eve.getByText(/You've been blocked.*abuse@nara\.example/)).toBeVisible();
+  await expect(eve.getByText("Offline for")).toBeHidden();
 
   await openView(eve, "/about");
   const link = (name: string) => eve.getByRole("dialog").getByRole("link", { name });

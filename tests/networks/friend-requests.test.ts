@@ -62,8 +62,12 @@ test("only a few requests wait, one for each sender, until their recipient retur
 
 test("the request of a blocked nara is discarded", async () => {
   const { open, close, done } = await anaIsAsleep();
-  const [ana, eve] = [await open("ana", { host: inBrowser }), await open("eve")];
+  const [ana, eve] = [
+    await open("ana", { host: inBrowser }),
+    await open("eve", { host: inBrowser }),
+  ];
   await done(ana.block(eve.runtime.me.publicKey, "eve", true));
+  await expect(done(ana.askToBeFriends("eve"))).rejects.toThrow("Unblock");
   await close(ana);
   await done(eve.askToBeFriends("ana"));
   expect(askersOf(await open("ana"))).toEqual([]);
@@ -73,8 +77,11 @@ test("a blocked friend cannot write or be written to, until it is unblocked", as
   const { open, close, done, anaKey } = await anaIsAsleep();
   const [ana, eve] = [await open("ana"), await open("eve")];
   const eveKey = eve.runtime.me.publicKey;
+  await done(eve.setPreferences({ nickname: "Eve" }));
   await done(eve.acceptInvitation((await done(ana.invite())).code));
   await done(ana.block(eveKey, "eve", true));
+  await done(eve.setPreferences({ nickname: "Not Eve" }));
+  expect(ana.view().friends.blocked).toMatchObject([{ card: { nickname: "Eve" } }]);
   await done(eve.writeLetter(anaKey, "Hello?"));
   expect(eve.view().friends.all[0]?.lastSentState).toBe("rejected");
   expect(ana.view().friends.all[0]?.lastLetter).toBeNull();

@@ -14,6 +14,7 @@ export const handover = {
     `We've moved to ${host}, where you already had a nara. Which one do you want to use? The other stays in Settings, where you can switch at any time.`,
   arrived: "From the old address",
   wasHere: "Already here",
+  friends: (count: number) => ["No friends yet", "1 friend"][count] ?? `${count} friends`,
   use: (name: string) => `Continue as ${name}`,
   moved: (host: string) =>
     `Your nara has moved to ${host}. If you used a passkey, notifications or the installed app, set them up again here. If you saved a recovery link, save a new one.`,

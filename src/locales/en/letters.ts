@@ -13,7 +13,6 @@ export const letters = {
   title: "Letters",
   noFriends: "Write to a friend, even while they're away. Only the two of you can read it.",
   invite: "Invite a friend",
-  blocked: "Blocked",
   writeFirst: "Write the first letter",
   unopened: (count: number) => (count === 1 ? "A sealed letter" : `${count} sealed letters`),
   unread: (count: number) => (count === 1 ? "1 unread letter" : `${count} unread letters`),

@@ -218,7 +218,7 @@ export const friends = {
     `You've reached the limit of ${most} friends. Remove one first.`,
   tooManyInvitations: (most: number) => `You have ${most} pending invitations. Withdraw one first.`,
   tooManyBlocked: (most: number) => `You've blocked ${most} naras. Unblock one first.`,
-  friendIsBlocked: "You've blocked this friend. Unblock them first.",
+  isBlocked: "You've blocked this nara. Unblock them first.",
   reportErrors: {
     unavailable: "Can't reach the server, so your report wasn't sent. Try again in a moment.",
     quota: "The server can't take any more reports today. Try again tomorrow.",

@@ -70,13 +70,13 @@ export const friendship = {
     erased: (name: string) =>
       `${name} has been deleted and can't receive mail any more. You can still read your letters.`,
     refused: (name: string) =>
-      `${name} isn't accepting your mail. To be friends again, one of you needs to send a new invitation.`,
+      `${name} isn't accepting your mail. They may have blocked you, or removed you as a friend.`,
   },
+  relations: { blocked: "Blocked", deleted: "Deleted" },
   block: "Block",
   unblock: "Unblock",
   blocked: "Blocked naras",
-  isBlocked:
-    "Blocked. You won't get their letters, postcards or friend requests, or see their nickname.",
+  isBlocked: "Blocked. You won't get their letters, postcards or friend requests.",
   remove: "Remove friend",
   removeWarning: (name: string) =>
     `This deletes all your letters with ${name} on all your devices, and ${name} won't be able to write to you. It can't be undone.`,
@@ -88,7 +88,7 @@ export const friendship = {
 export const moderation = {
   blockOrReport: "Block or report",
   blockHelp:
-    "Blocking stops their letters, postcards and friend requests. They aren't notified, and you can unblock them in Settings.",
+    "Blocking stops their letters, postcards and friend requests. They aren't notified, but a friend who writes to you will see “Not delivered”. You can unblock them in Settings.",
   report: "Report",
   titles: {
     letter: "Report this letter",

@@ -31,6 +31,7 @@ export const scene = {
     wave: "Wave",
     game: "Play a round",
     post: "Send a stamp",
+    read: "Read",
   },
   /** Below "Wave", if the person has teased that neighbour a moment ago. */
   nextTease: (minutes: number) => `tease again in ${minutes} min`,
@@ -216,7 +217,7 @@ export const scene = {
     /** Below the message of a postcard that my nara passes on. */
     writtenBy: (writer: string) => `from ${writer}`,
     passedOnBy: (carrier: string) => `passed on by ${carrier}`,
-    foldedPostcard: "A postcard from a stranger",
+    foldedPostcard: "Message hidden",
     gotLetter: ["a letter! for me!", "ooh, a letter", "a letter! a real one!"],
     waking: ["…what day is it?", "i was resting my eyes", "five more minutes"],
     habits: {

@@ -15,6 +15,7 @@ export const handover: typeof english.handover = {
     `Nos hemos mudado a ${host}, donde ya tenías un nara. ¿Cuál quieres usar? El otro se queda en Ajustes, donde puedes cambiar cuando quieras.`,
   arrived: "De la dirección anterior",
   wasHere: "Ya estaba aquí",
+  friends: (count) => ["Aún sin amigos", "1 amigo"][count] ?? `${count} amigos`,
   use: (name) => `Continuar como ${name}`,
   moved: (host) =>
     `Tu nara se ha mudado a ${host}. Si usabas una llave de acceso, las notificaciones o la app instalada, vuelve a configurarlas aquí. Si guardaste un enlace de recuperación, guarda uno nuevo.`,

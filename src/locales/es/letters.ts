@@ -8,7 +8,6 @@ export const letters: typeof english.letters = {
   title: "Cartas",
   noFriends: "Escribe a tus amigos, aunque no estén. Nadie más puede leer las cartas.",
   invite: "Invitar a alguien",
-  blocked: "Bloqueado",
   writeFirst: "Escribe la primera carta",
   unopened: (count) => (count === 1 ? "Una carta sin abrir" : `${count} cartas sin abrir`),
   unread: (count) => (count === 1 ? "1 carta sin leer" : `${count} cartas sin leer`),

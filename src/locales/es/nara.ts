@@ -195,7 +195,7 @@ export const friends: typeof english.friends = {
   tooManyFriends: (most) => `Has llegado al límite de ${most} amigos. Quita a alguno primero.`,
   tooManyInvitations: (most) => `Tienes ${most} invitaciones pendientes. Retira alguna primero.`,
   tooManyBlocked: (most) => `Has bloqueado a ${most} naras. Desbloquea a uno primero.`,
-  friendIsBlocked: "Has bloqueado a esta persona. Desbloquéala primero.",
+  isBlocked: "Has bloqueado a esta persona. Desbloquéala primero.",
   reportErrors: {
     unavailable:
       "No hay conexión con el servidor y la denuncia no se ha enviado. Inténtalo en un momento.",

@@ -68,12 +68,13 @@ export const friendship: typeof english.friendship = {
     erased: (name) =>
       `Se ha eliminado a ${name} y ya no puede recibir correo. Puedes seguir leyendo las cartas.`,
     refused: (name) =>
-      `${name} no acepta tu correo. Para volver a ser amigos, hace falta una invitación nueva.`,
+      `${name} no acepta tu correo. Puede que te haya bloqueado o quitado de sus amigos.`,
   },
+  relations: { blocked: "Bloqueado", deleted: "Eliminado" },
   block: "Bloquear",
   unblock: "Desbloquear",
   blocked: "Naras bloqueados",
-  isBlocked: "Bloqueado. No recibirás sus cartas, postales ni solicitudes, y no verás su apodo.",
+  isBlocked: "Bloqueado. No recibirás sus cartas, postales ni solicitudes.",
   remove: "Quitar de amigos",
   removeWarning: (name) =>
     `Se borrarán todas tus cartas con ${name} en todos tus dispositivos, y ${name} ya no podrá escribirte. No se puede deshacer.`,
@@ -84,7 +85,7 @@ export const friendship: typeof english.friendship = {
 export const moderation: typeof english.moderation = {
   blockOrReport: "Bloquear o denunciar",
   blockHelp:
-    "Dejarás de recibir sus cartas, postales y solicitudes. No se le avisará, y puedes quitar el bloqueo en Ajustes.",
+    "Dejarás de recibir sus cartas, postales y solicitudes. No se le avisará, pero si es tu amigo y te escribe, verá que su carta no se ha entregado. Puedes quitar el bloqueo en Ajustes.",
   report: "Denunciar",
   titles: {
     letter: "Denunciar esta carta",

@@ -29,6 +29,7 @@ export const scene: typeof english.scene = {
     wave: "Devolver el saludo",
     game: "Jugar",
     post: "Enviar un sello",
+    read: "Leer",
   },
   nextTease: (minutes) => `otra broma en ${minutes} min`,
   replySent: "Enviado",
@@ -208,7 +209,7 @@ export const scene: typeof english.scene = {
     },
     writtenBy: (writer) => `de ${writer}`,
     passedOnBy: (carrier) => `reenviada por ${carrier}`,
-    foldedPostcard: "Una postal de alguien que no conoces",
+    foldedPostcard: "Mensaje oculto",
     gotLetter: ["¡una carta! ¡para mí!", "uy, una carta", "¡una carta de verdad!"],
     waking: ["…¿qué día es hoy?", "solo descansaba la vista", "cinco minutitos más"],
     habits: {

@@ -3,8 +3,10 @@
  * postcards and old links have only a name, which stands for the neighbour who has it (with-friends.ts).
  */
 import { type Accessor, createMemo } from "solid-js";
+import type { BlockedView } from "../../nara/services/friends/friends-view.ts";
 import type { FriendView, NaraCard } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
+import { shortName } from "../../shared/short-name.ts";
 import { isolated } from "./names.ts";
 import { usePage } from "./page-context.ts";
 
@@ -24,6 +26,23 @@ export function findFriend(view: FriendsAndNeighbours, subject: string): FriendV
 export const isBlockedName = (view: FriendsAndNeighbours, name: string | undefined): boolean =>
   view.friends.blocked.some((blocked) => hasName(view, blocked, name));
 
+/** Decides what the user can do with a nara. `deleted` is a friend whose nara has been erased. */
+export type Relation = "deleted" | "blocked" | "friend" | "stranger";
+
+export function relationTo(view: Pick<NaraView, "friends">, key: string | undefined): Relation {
+  const friend = view.friends.all.find((other) => other.key === key);
+  if (friend?.lastSentState === "erased") return "deleted";
+  if (findBlocked(view, key) !== undefined) return "blocked";
+  return friend === undefined ? "stranger" : "friend";
+}
+
+export const findBlocked = ({ friends }: Pick<NaraView, "friends">, key: string | undefined) =>
+  friends.blocked.find((blocked) => blocked.key === key);
+
+/** What the user knew a blocked nara as. Its current nickname is hidden (with-friends.ts). */
+export const blockedName = ({ name, card }: BlockedView): string =>
+  card?.nickname ? `${isolated(card.nickname)} (${shortName(name)})` : shortName(name);
+
 /** The name of the nara in an address. It stays the same when that friend is removed. */
 export function useNameOf(subject: Accessor<string>): Accessor<string> {
   const { view } = usePage().client;
@@ -39,7 +58,9 @@ export function useNameOf(subject: Accessor<string>): Accessor<string> {
 export function useFriendName(): (friend: NaraCard) => string {
   const { client, names } = usePage();
   return (friend) => {
-    if (!hasNamesake(client.view, friend)) return names.shownName(friend.name);
+    const blocked = findBlocked(client.view, friend.key);
+    if (!hasNamesake(client.view, friend))
+      return blocked ? blockedName(blocked) : names.shownName(friend.name);
     const tagged = `${friend.name} #${subjectOf(friend).slice(0, 4)}`;
     return friend.nickname ? `${isolated(friend.nickname)} (${tagged})` : tagged;
   };

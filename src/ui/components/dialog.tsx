@@ -20,14 +20,20 @@ export const Dialog = (props: DialogProps) => {
   let dialog!: HTMLDialogElement;
   let isMounted = true;
   let head!: HTMLDivElement;
+  let opener: Element | null = null;
   onMount(() => {
+    opener = document.activeElement;
     dialog.showModal();
     closeWhenSwipedDown(dialog, head);
+    keepFocusInside(dialog);
   });
   onCleanup(() => {
     isMounted = false;
     // Closing it returns the focus to the link that opened it.
     dialog.close();
+    queueMicrotask(() => {
+      if (hasLostFocus(opener)) document.querySelector("main")?.focus({ preventScroll: true });
+    });
   });
   // A drag between the content and the backdrop, such as a text selection, also fires a click on the
   // dialog, which is their common ancestor. So the press and the release must both be on the backdrop.
@@ -66,3 +72,23 @@ export const Dialog = (props: DialogProps) => {
     </dialog>
   );
 };
+
+/** The element has been removed, and no other one has taken the focus. */
+const hasLostFocus = (element: Element | null): boolean =>
+  element?.isConnected === false && document.activeElement === document.body;
+
+/** Moves the focus to the heading when the focused control is removed. */
+function keepFocusInside(dialog: HTMLDialogElement): void {
+  let focused: Element | null = null;
+  dialog.addEventListener("focusin", () => {
+    focused = document.activeElement;
+  });
+  const observer = new MutationObserver(() => {
+    const heading = hasLostFocus(focused) && dialog.querySelector("h2");
+    if (!heading) return;
+    heading.tabIndex = -1;
+    heading.focus({ preventScroll: true });
+  });
+  observer.observe(dialog, { childList: true, subtree: true });
+  onCleanup(() => observer.disconnect());
+}

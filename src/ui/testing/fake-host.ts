@@ -90,8 +90,18 @@ export const createFakeHost = (first: HostState): FakeHost => {
       "preview-rename": ({ name }) => accept(inspectedNara(name)),
       "replaced-naras": () =>
         accept([
-          { ...inspectedNara("mellow-fern-020"), replacedAtMs: Date.now() - 3_600_000 },
-          { ...inspectedNara("brave-otter-7"), replacedAtMs: Date.now() - 40_000_000 },
+          {
+            ...inspectedNara("mellow-fern-020"),
+            nickname: "Fern",
+            friendCount: 2,
+            replacedAtMs: Date.now() - 3_600_000,
+          },
+          {
+            ...inspectedNara("brave-otter-7"),
+            nickname: "",
+            friendCount: 0,
+            replacedAtMs: Date.now() - 40_000_000,
+          },
         ]),
     };
   };

@@ -140,8 +140,8 @@ function createFakeNara(
     },
     strangers: {
       policy: () => "shown",
-      hasKey: () => true,
-      hasName: () => true,
+      isStrangerKey: () => true,
+      isStrangerName: () => true,
       onChange: () => () => {},
     },
     visits: {

@@ -12,6 +12,7 @@ import {
   findFriend,
   friendships,
   invitations,
+  isBlocked,
   listFriends,
   listOpenInvitations,
   profiles,
@@ -101,6 +102,7 @@ export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps)
     if (!owners.ok && server.state() !== "unsupported") return refuse(refusals.notConnected);
     const key = owners.ok ? owners.value[0]?.publicKey : nara.keyring.keyOf(name);
     if (key === undefined || key === nara.me.publicKey) return refuse(refusals.cannotReach(name));
+    if (isBlocked(userData, key)) return refuse(texts().isBlocked);
     const created = await createInvitation(requestLastsMs, key);
     if (!created.ok) return created;
     const { secret, expiresAtMs } = created.value;

@@ -32,6 +32,8 @@ export const invitations = collection(
 export const redemptions = collection("redemptions", v.literal(true));
 /** The names of blocked naras, by public key. The stored name dates from when blocking was called muting. */
 export const blockedNaras = collection("muted", v.string());
+/** How each blocked nara looked when it was blocked, if that was known. By public key. */
+export const blockedCards = collection("blocked-cards", cardSchema);
 /** The single record `all`. With one record each, Sybil identities could fill the quota with tombstones. */
 export const friendRequests = collection("friend-requests", v.array(invitationSchema), {
   isAutomatic: true,

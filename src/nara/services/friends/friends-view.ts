@@ -4,8 +4,10 @@ import type { DreamPicture } from "../../user-data/dream-picture.ts";
 import type { UserData } from "../../user-data/user-data.ts";
 import type { Score } from "../rock-paper-scissors/games-view.ts";
 import {
+  blockedCards,
   blockedNaras,
   type Friend,
+  findFriend,
   isBlocked,
   listFriends,
   listOpenInvitations,
@@ -94,6 +96,11 @@ export interface InvitationView {
   readonly expiresAtMs: number;
 }
 
+export interface BlockedView extends Pick<NaraCard, "key" | "name"> {
+  /** From the time of blocking. Undefined if it was unknown, or is that of a hidden stranger. */
+  readonly card?: NaraCard | undefined;
+}
+
 export interface FriendsView extends Pats {
   /** In the order in which they became friends. */
   readonly all: readonly FriendView[];
@@ -106,7 +113,7 @@ export interface FriendsView extends Pats {
   readonly requests: readonly InvitationView[];
   /** The server hides strangers, so there are no friend requests. */
   readonly hidesStrangers: boolean;
-  readonly blocked: readonly { readonly key: string; readonly name: string }[];
+  readonly blocked: readonly BlockedView[];
   /** What friends who are not blocked have done lately, the oldest first. Letters have no text here. */
   readonly news: readonly MomentView[];
   /** Of friends who are not blocked. */
@@ -241,7 +248,12 @@ export function friendsView(sources: ViewSources): FriendsView {
     requests: listRequests(userData)
       .filter(({ expiresAtMs }) => expiresAtMs > nowMs && !hidesStrangers)
       .map(invitationView),
-    blocked: userData.entries(blockedNaras).map(([key, name]) => ({ key, name })),
+    blocked: userData.entries(blockedNaras).map(([key, name]) => ({
+      key,
+      name,
+      card:
+        hidesStrangers && !findFriend(userData, key) ? undefined : userData.get(blockedCards, key),
+    })),
     news: unblocked
       .flatMap(({ key }) => newsOf(conversations, key))
       .sort((a, b) => a.atMs - b.atMs)

@@ -17,6 +17,7 @@ import type { Transaction } from "../../user-data/user-data.ts";
 import type { SyncService } from "../user-data/sync.ts";
 import { befriendingCommands } from "./befriending.ts";
 import {
+  blockedCards,
   blockedNaras,
   deleteRequestFrom,
   findFriend,
@@ -39,7 +40,7 @@ import { conversationView, friendsView, type MomentView, momentOf } from "./frie
 import { findCurrentGame, listGames } from "./games.ts";
 import { createInbox } from "./inbox.ts";
 import { letterLimit, maxBlocked } from "./limits.ts";
-import { directMail, type MessageContent, type NaraCard, newToken } from "./mail.ts";
+import { cardSchema, directMail, type MessageContent, type NaraCard, newToken } from "./mail.ts";
 import { createMailbox } from "./mailbox.ts";
 import { createOutbox } from "./outbox.ts";
 
@@ -161,7 +162,7 @@ function conversationCommands(nara: ServiceContext, conversations: Conversations
   const texts = () => nara.texts().friends;
 
   const send = (transaction: Transaction, key: string, content: MessageContent) => {
-    if (isBlocked(userData, key)) return refuse(texts().friendIsBlocked);
+    if (isBlocked(userData, key)) return refuse(texts().isBlocked);
     const [id, atMs] = [newToken(nara.random), msOf(nara.clock.nowNs())];
     const message = conversations.append(transaction, key, { id, atMs, content });
     return accept(momentOf(conversations, key, message));
@@ -216,12 +217,26 @@ function conversationCommands(nara: ServiceContext, conversations: Conversations
     return accept(undefined);
   };
 
+  const findCard = (key: string): NaraCard | undefined => {
+    const neighbour = nara.neighbours().find(({ status }) => status.publicKey === key);
+    const card = neighbour && { ...neighbour.status, key, name: neighbour.name };
+    return (
+      findFriend(userData, key)?.card ??
+      (v.is(cardSchema, card) ? v.parse(cardSchema, card) : undefined)
+    );
+  };
+
   const block = (key: string, name: string, shouldBlock: boolean) =>
     userData.transact((transaction) => {
-      if (!shouldBlock) return accept(transaction.delete(blockedNaras, key));
+      if (!shouldBlock) {
+        transaction.delete(blockedCards, key);
+        return accept(transaction.delete(blockedNaras, key));
+      }
       if (userData.entries(blockedNaras).length >= maxBlocked)
         return refuse(texts().tooManyBlocked(maxBlocked));
       deleteRequestFrom(userData, transaction, key);
+      const card = findCard(key);
+      if (card !== undefined) transaction.set(blockedCards, key, card);
       return accept(transaction.set(blockedNaras, key, name));
     });
 

@@ -9,6 +9,7 @@ import { handover as en } from "../../../locales/en/handover.ts";
 import { handover as es } from "../../../locales/es/handover.ts";
 import type { Language } from "../../../locales/languages.ts";
 import { handoverUrl, parseHandoverFragment } from "../../../shared/domain-change.ts";
+import { shortName } from "../../../shared/short-name.ts";
 import { type HandoverStep, runHandoverStep } from "../../../worker/handover/run-step.ts";
 import { isIosApp } from "../../base/installer.ts";
 import { unsubscribeBrowser } from "../../base/notifications.ts";
@@ -149,18 +150,22 @@ export const ChooseNara = (props: { readonly arrivedId: string; onDone(): void }
           {(nara) => (
             <div class="found">
               <Creature looks={nara} />
-              <p>{texts.arrived}</p>
+              <p>
+                {texts.arrived} · {texts.friends(nara.friendCount)}
+              </p>
               <button type="button" class="primary" disabled={answer.busy()} onClick={useArrived}>
-                {texts.use(nara.name)}
+                {texts.use(nara.nickname || shortName(nara.name))}
               </button>
             </div>
           )}
         </For>
         <div class="found">
           <Creature looks={client.view.me} />
-          <p>{texts.wasHere}</p>
+          <p>
+            {texts.wasHere} · {texts.friends(client.view.friends.all.length)}
+          </p>
           <button type="button" disabled={answer.busy()} onClick={() => props.onDone()}>
-            {texts.use(client.view.me.name)}
+            {texts.use(client.view.preferences.nickname || shortName(client.view.me.name))}
           </button>
         </div>
         <Answer answer={answer} />

@@ -1,5 +1,6 @@
 /** Warns about a lost connection, a failed postcard, and a wrong clock. */
 import { createMemo, For, Show } from "solid-js";
+import { parseBlockedReason } from "../../../shared/operator.ts";
 import { HoodLink, Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { isLeftOnPurpose } from "../../components/left-on-purpose.ts";
@@ -10,7 +11,8 @@ export const PlazaNotice = () => {
   const texts = useTexts("notices");
   const offline = createMemo(() => {
     const { plaza } = client.view;
-    return plaza.state === "offline" ? plaza : undefined;
+    // Retrying does not help a blocked user, so only the block is shown.
+    return plaza.state === "offline" && !parseBlockedReason(plaza.reason) ? plaza : undefined;
   });
   return (
     <>

@@ -14,7 +14,9 @@ export const UndoNotice = () => {
   const [isClosed, setClosed] = createSignal(false);
   const recent = () => {
     const nara = replaced()?.[0];
-    if (nara === undefined || now() - nara.replacedAtMs >= shownForMs) return undefined;
+    // The user has just chosen between a pinned nara and the current one (handover.tsx).
+    if (nara === undefined || nara.isPinned || now() - nara.replacedAtMs >= shownForMs)
+      return undefined;
     return isClosed() || flags.has(`undo-notice-closed-${nara.replacedAtMs}`) ? undefined : nara;
   };
   const close = (replacedAtMs: number): void => {

@@ -1,6 +1,7 @@
 /** The controls with which a user blocks a nara, or opens the sheet for reporting it. */
-import { type JSX, Show } from "solid-js";
+import { type JSX, Match, Show, Switch } from "solid-js";
 import { hasServer } from "../../../worker/static-host.ts";
+import { findBlocked, relationTo } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
@@ -20,8 +21,7 @@ export const BlockButton = (props: {
   const { client } = usePage();
   const texts = useTexts("friendship");
   const answer = createAnswer();
-  const isBlocked = (): boolean =>
-    client.view.friends.blocked.some(({ key }) => key === props.nara.key);
+  const isBlocked = (): boolean => findBlocked(client.view, props.nara.key) !== undefined;
   const toggle = () =>
     answer.waitFor(client.ask("block", [props.nara.key, props.nara.name, !isBlocked()]));
   return (
@@ -40,6 +40,35 @@ export const BlockButton = (props: {
   );
 };
 
+/** Takes the place of everything that could be sent to a blocked or deleted nara. Shows nothing for others. */
+export const UnreachableNotice = (props: { readonly nara: NamedKey }) => {
+  const { client, names } = usePage();
+  const texts = useTexts("friendship");
+  const answer = createAnswer();
+  const relation = () => relationTo(client.view, props.nara.key);
+  const unblock = () =>
+    answer.waitFor(client.ask("block", [props.nara.key, props.nara.name, false]));
+  return (
+    <Switch>
+      <Match when={relation() === "deleted"}>
+        <p class="notice" role="status">
+          {texts.troubles.erased(names.shownName(props.nara.name))}
+        </p>
+      </Match>
+      <Match when={relation() === "blocked"}>
+        <div class="notice blocking">
+          {texts.relations.blocked}
+          {" · "}
+          <button type="button" class="link" onClick={unblock}>
+            {texts.unblock}
+          </button>
+          <Answer answer={answer} />
+        </div>
+      </Match>
+    </Switch>
+  );
+};
+
 /** A static host has no operator who could receive a report. */
 export const ReportProfileLink = (props: { readonly nara: NamedKey }) => (
   <Show when={hasServer}>
@@ -52,7 +81,9 @@ export const ReportProfileLink = (props: { readonly nara: NamedKey }) => (
 /** A flag beside a letter or a postcard. @param props.item its id */
 export const FlagLink = (props: {
   readonly nara: NamedKey;
-  readonly item: { readonly letter: string } | { readonly postcard: string };
+  readonly item:
+    | { readonly letter: string }
+    | { readonly postcard: string; readonly folded?: "yes" };
 }) => {
   const label = useTexts("moderation").blockOrReport;
   return (

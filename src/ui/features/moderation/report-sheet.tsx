@@ -10,11 +10,11 @@ import { BlockButton, type NamedKey } from "./blocking.tsx";
 
 interface ReportableItem {
   readonly selection: ReportSelection;
-  /** Undefined if it is not quoted. */
+  /** Undefined or empty if it is not quoted. */
   readonly text?: string;
 }
 
-/** The query names the nara's `key`, and perhaps a `letter` or a `postcard` (blocking.tsx). It is read once. */
+/** The query names the nara's `key`, and perhaps a `letter` or a `postcard`, which may be `folded` (blocking.tsx). It is read once. */
 export const ReportSheet = (props: { readonly name: string }) => {
   const { client, names } = usePage();
   const texts = useTexts("moderation");
@@ -30,17 +30,19 @@ export const ReportSheet = (props: { readonly name: string }) => {
     }
     if (postcardId === null) return { selection: { type: "profile" } };
     const card = client.view.postcards.carriedCards.find(({ id }) => id === postcardId);
-    return (
-      card && { selection: { type: "postcard", signedCard: card.signedCard }, text: card.message }
-    );
+    if (card === undefined) return undefined;
+    const text = query.has("folded") ? "" : (card.foldedMessage ?? card.message);
+    return { selection: { type: "postcard", signedCard: card.signedCard }, text };
   };
   const [item] = createResource(findItem);
   const isOnlyForwarded = client.view.postcards.carriedCards.some(
     ({ id, from }) => id === query.get("postcard") && from.role === "forwarder",
   );
+  // Read once, because blocking hides the nickname.
+  const title = useTexts("titles").views.report(names.shownName(nara.name));
 
   return (
-    <Dialog id="report" title={useTexts("titles").views.report(names.shownName(nara.name))}>
+    <Dialog id="report" title={title}>
       <Show when={nara.key !== ""} fallback={<p>{texts.gone}</p>}>
         <Show when={isOnlyForwarded}>
           <p class="notice">{texts.onlyForwarded}</p>

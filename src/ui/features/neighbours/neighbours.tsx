@@ -138,7 +138,7 @@ const Cards = (props: { readonly neighbours: readonly NeighbourView[] }) => {
             <Show when={one.character}>
               {(character) => <small class="soft">{texts.interests[character()]}</small>}
             </Show>
-            <OnlineStatus online={shownOnline(one, view)} />
+            <OnlineStatus online={shownOnline(one, view)} publicKey={one.publicKey} />
             <Show when={findFriend(view, one.publicKey)?.elsewhere}>
               <small class="soft">{texts.elsewhere}</small>
             </Show>

@@ -1,16 +1,23 @@
 /** The online status of a neighbour as an icon and a word. Each status has its own shape. */
 
-import { useTexts } from "../../base/page-context.ts";
+import { relationTo } from "../../base/friend-names.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import type { ShownOnline } from "../../components/shown-online.ts";
 
-export const OnlineStatus = (props: { readonly online: ShownOnline }) => {
+export const OnlineStatus = (props: {
+  readonly online: ShownOnline;
+  readonly publicKey?: string;
+}) => {
   const texts = useTexts("common");
+  const { view } = usePage().client;
+  const { relations } = useTexts("friendship");
+  const isDeleted = (): boolean => relationTo(view, props.publicKey) === "deleted";
   return (
-    <span class="online-status" data-online={props.online}>
+    <span class="online-status" data-online={isDeleted() ? "" : props.online}>
       <svg viewBox="0 0 12 12" aria-hidden="true">
         <circle cx="6" cy="6" r="4.200" />
       </svg>
-      {texts.online[props.online]}
+      {isDeleted() ? relations.deleted : texts.online[props.online]}
     </span>
   );
 };

@@ -10,7 +10,7 @@ import { Face } from "../../components/creature/creature.tsx";
 import { NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
 import { FlagLink } from "../moderation/blocking.tsx";
 
-/** @param props.isOpen the stamps are visible at once */
+/** @param props.isOpen the message and the stamps are visible at once */
 export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: boolean }) => {
   const { client, now } = usePage();
   const texts = useTexts("postcards");
@@ -29,7 +29,7 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
   );
   const hasAuthor = (): boolean => props.card.from.role === "author";
   // This component may get another card, which must start folded. So it remembers the text, not a flag.
-  const [unfolded, setUnfolded] = createSignal<string>();
+  const [unfolded, setUnfolded] = createSignal(props.isOpen ? props.card.foldedMessage : undefined);
   const isFolded = (): boolean => ![undefined, unfolded()].includes(props.card.foldedMessage);
   let message!: HTMLParagraphElement;
   const unfold = (): void => {
@@ -87,7 +87,10 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
           <Answer answer={answer} />
         </Show>
       </div>
-      <FlagLink nara={props.card.from} item={{ postcard: props.card.id }} />
+      <FlagLink
+        nara={props.card.from}
+        item={{ postcard: props.card.id, ...(isFolded() && { folded: "yes" }) }}
+      />
     </li>
   );
 };

@@ -214,6 +214,7 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
     const arrivalMs = flyPostcard(stage, [actor, ...others, me], route, 2000);
     const card = {
       words: words || spoken.foldedPostcard,
+      isFolded: words === "",
       caption: spoken[from.role === "author" ? "writtenBy" : "passedOnBy"](shownName(actor)),
       stamp: route.at(-1)?.stamp ?? "",
     };

@@ -20,7 +20,7 @@ export const ReplyButton = (props: ReplyButtonProps) => {
   const texts = useTexts("scene");
   const label = texts.replies[kind];
   // The person chooses a hand or a stamp first.
-  if (kind === "game" || kind === "post") {
+  if (kind === "game" || kind === "post" || kind === "read") {
     const link = kind === "game" ? { view: kind, subject: name } : answerLink(name);
     return (
       <Link {...link} class="button reply">

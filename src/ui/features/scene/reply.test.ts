@@ -16,6 +16,13 @@ test("the person can reply to what a neighbour did to their nara", () => {
   expect(names.map((name) => offered(name))).toEqual(["tease", "wave", "game", "post"]);
 });
 
+test("a folded postcard must be read before it can be stamped", () => {
+  const { news, view } = playedNews("postcard-passes", quietView(nowMs));
+  if (news.type !== "postcard-carried") throw new Error(`the sample is a ${news.type}`);
+  const card = { ...news.card, message: "", foldedMessage: "buy my pebbles" };
+  expect(replyTo({ ...news, card }, view, nowMs)?.kind).toBe("read");
+});
+
 test("a wave is offered, with its reason, only while the person may not tease this neighbour again", () => {
   const { news, view } = playedNews("social tease", quietView(nowMs));
   const nextTeaseAtMs = nowMs + 120_000;

@@ -19,7 +19,9 @@ export interface Reply {
 const kindOf = (news: News): Reply["kind"] | undefined => {
   if (news.type === "tease" || news.type === "wave") return news.type;
   if (news.type === "game") return news.game.outcome === "won" ? undefined : "game";
-  return news.type === "postcard-carried" && news.card.from.role === "author" ? "post" : undefined;
+  if (news.type !== "postcard-carried") return undefined;
+  if (news.card.message === "") return "read";
+  return news.card.from.role === "author" ? "post" : undefined;
 };
 
 /**
@@ -43,7 +45,7 @@ export const replyTo = (
   const neighbour = view.neighbours.find((one) => one.name === actor);
   if (kind === undefined || !isMine || neighbour === undefined) return undefined;
   const isAnswered =
-    kind === "post" &&
+    (kind === "post" || kind === "read") &&
     view.postcards.carriedCards.find(({ from }) => from.name === actor)?.answer !== "";
   return shownOnline(neighbour, view) === "ONLINE" && !isAnswered
     ? { kind, name: actor, ...(mustWait && { nextTeaseAtMs }) }

@@ -35,6 +35,8 @@ export type ThingKind =
 
 export interface OpenPostcard {
   readonly words: string;
+  /** `words` is a placeholder for the message. */
+  readonly isFolded?: boolean;
   /** Says whose postcard it is. */
   readonly caption: string;
   readonly stamp: string;
@@ -227,8 +229,9 @@ export const createStage = ({
       bubble.style.setProperty("--tail", `${placed.tail}px`);
       popUp(bubble, { x: left, y: placed.top }, timing);
     },
-    openPostcard(reader, { words, caption, stamp }, timing) {
+    openPostcard(reader, { words, isFolded = false, caption, stamp }, timing) {
       const card = createThing("open-postcard", words);
+      card.classList.toggle("folded", isFolded);
       Object.assign(card.dataset, { caption, stamp });
       const { x, y } = centreOf(reader);
       const left = x - card.offsetWidth / 2;

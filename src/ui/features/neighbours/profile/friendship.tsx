@@ -2,7 +2,7 @@
 
 import { createSignal, Show } from "solid-js";
 import type { FriendView, NeighbourView } from "../../../../nara/view/view.ts";
-import { subjectOf, useFriendName } from "../../../base/friend-names.ts";
+import { relationTo, subjectOf, useFriendName } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Answer, createAnswer } from "../../../components/answer.tsx";
@@ -96,20 +96,32 @@ export const BlockAndRemove = (props: {
       () => texts.removed,
     );
   };
+  const RemoveButton = () => (
+    <button
+      type="button"
+      aria-expanded={isConfirming()}
+      onClick={() => setConfirming(!isConfirming())}
+    >
+      {texts.remove}
+    </button>
+  );
   return (
     <div class="stack parting" ref={section}>
-      <BlockButton nara={nara()}>
-        <ReportProfileLink nara={nara()} />
-        <Show when={props.friend}>
-          <button
-            type="button"
-            aria-expanded={isConfirming()}
-            onClick={() => setConfirming(!isConfirming())}
-          >
-            {texts.remove}
-          </button>
-        </Show>
-      </BlockButton>
+      <Show
+        when={relationTo(client.view, nara().key) !== "deleted"}
+        fallback={
+          <div class="buttons">
+            <RemoveButton />
+          </div>
+        }
+      >
+        <BlockButton nara={nara()}>
+          <ReportProfileLink nara={nara()} />
+          <Show when={props.friend}>
+            <RemoveButton />
+          </Show>
+        </BlockButton>
+      </Show>
       <Show when={isConfirming()}>
         <div class="found" ref={(box) => queueMicrotask(() => box.scrollIntoView(false))}>
           <p role="alert">

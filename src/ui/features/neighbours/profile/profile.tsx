@@ -2,7 +2,14 @@
 
 import { createResource, Match, Show, Switch } from "solid-js";
 import { buzzLevel } from "../../../../locales/formats.ts";
-import { findFriend, subjectOf, useNameOf } from "../../../base/friend-names.ts";
+import {
+  blockedName,
+  findBlocked,
+  findFriend,
+  relationTo,
+  subjectOf,
+  useNameOf,
+} from "../../../base/friend-names.ts";
 import { isCharacterKnown } from "../../../base/known-looks.ts";
 import { browserBadge } from "../../../base/names.ts";
 import { HoodLink, Link } from "../../../base/navigation.tsx";
@@ -15,6 +22,7 @@ import { FriendOrNaraName, NamesIn } from "../../../components/nara-name.tsx";
 import { ShareNara } from "../../../components/share-nara.tsx";
 import { shownOnline } from "../../../components/shown-online.ts";
 import { Requests } from "../../friends/requests.tsx";
+import { UnreachableNotice } from "../../moderation/blocking.tsx";
 import { CharacterSections } from "../../residents/residents.tsx";
 import { OnlineStatus } from "../online-status.tsx";
 import { Deeds } from "./deeds.tsx";
@@ -94,6 +102,8 @@ export const Profile = (props: { readonly subject: string }) => {
     const publicKey = neighbour()?.publicKey || requests()[0]?.from.key || found()?.publicKey;
     return publicKey && !isMe() ? { name: neighbour()?.name ?? name(), publicKey } : undefined;
   };
+  const relation = () => relationTo(view, withKey()?.publicKey);
+  const blocked = () => findBlocked(view, withKey()?.publicKey);
   const isPerson = (): boolean =>
     names.isPerson(name()) || found()?.flair?.includes(browserBadge) === true;
   /** "all abuzz, copies bob's style". */
@@ -112,7 +122,14 @@ export const Profile = (props: { readonly subject: string }) => {
     <Dialog
       id="profile"
       class="profile"
-      title={<FriendOrNaraName friend={friend()} name={name()} withRealName />}
+      title={
+        <Show
+          when={blocked()?.card?.nickname ? blocked() : undefined}
+          fallback={<FriendOrNaraName friend={friend()} name={name()} withRealName />}
+        >
+          {(nara) => <bdi translate="no">{blockedName(nara())}</bdi>}
+        </Show>
+      }
     >
       <div class="portrait" ref={portrait}>
         <Show when={looks()}>
@@ -133,7 +150,7 @@ export const Profile = (props: { readonly subject: string }) => {
             {(one) => (
               <>
                 <p class="soft">
-                  <OnlineStatus online={shownOnline(one(), view)} />
+                  <OnlineStatus online={shownOnline(one(), view)} publicKey={one().publicKey} />
                   <Show when={isAwake() && !lacksLooks() && !livesElsewhere()}>
                     {" · "}
                     <NamesIn text={mood()} />
@@ -154,13 +171,16 @@ export const Profile = (props: { readonly subject: string }) => {
         </Switch>
       </div>
       <Requests requests={requests()} />
+      <Show when={withKey()}>
+        {(nara) => <UnreachableNotice nara={{ name: nara().name, key: nara().publicKey }} />}
+      </Show>
       <Show when={neighbour()}>
         {(one) => (
           <>
-            <Show when={friend()}>
+            <Show when={relation() === "friend" && friend()}>
               {(its) => <FriendDeeds friend={its()} isAwake={isAwake()} onGreeted={pat} />}
             </Show>
-            <Show when={!friend()}>
+            <Show when={relation() === "stranger"}>
               <Deeds
                 name={name()}
                 isOnline={isAwake()}
@@ -177,7 +197,7 @@ export const Profile = (props: { readonly subject: string }) => {
           </>
         )}
       </Show>
-      <Show when={!friend() && isPerson() && withKey()}>
+      <Show when={relation() === "stranger" && isPerson() && withKey()}>
         {(nara) => (
           <StrangerActions
             nara={nara()}
@@ -199,7 +219,7 @@ export const Profile = (props: { readonly subject: string }) => {
       <Show when={neighbour() && !friend()}>
         <YouTwo name={name()} knowsCharacter={!lacksLooks()} />
       </Show>
-      <Show when={known()}>
+      <Show when={known() && relation() !== "deleted"}>
         <ItsLife name={name()} />
         <div class="buttons">
           {/* The first one, because it stays in its place when it opens. */}

@@ -3,13 +3,13 @@
 import { Show } from "solid-js";
 import type { FriendView } from "../../../../nara/view/view.ts";
 import { daysBetween } from "../../../base/calendar-day.ts";
-import { findFriend, useFriendName, useNameOf } from "../../../base/friend-names.ts";
+import { findFriend, relationTo, useFriendName, useNameOf } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Creature } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
-import { MailTrouble } from "../../../components/friend-mail.tsx";
 import { isCutOff, isFriendAwake } from "../../../components/shown-online.ts";
+import { UnreachableNotice } from "../../moderation/blocking.tsx";
 import { Composer } from "./composer.tsx";
 import { History } from "./history.tsx";
 import "./conversation.css";
@@ -44,8 +44,10 @@ const FriendHeading = (props: { readonly friend: FriendView }) => {
   const { client, now } = usePage();
   const { presence: texts } = useTexts("letters");
   const friendName = useFriendName();
+  const { relations } = useTexts("friendship");
   const isAwake = (): boolean => isFriendAwake(client.view, props.friend);
   const presence = (): string | undefined => {
+    if (relationTo(client.view, props.friend.key) === "deleted") return relations.deleted;
     if (isCutOff(client.view)) return undefined;
     if (isAwake()) return texts.awake;
     const nara = client.view.neighbours.find(({ publicKey }) => publicKey === props.friend.key);
@@ -67,7 +69,7 @@ const FriendHeading = (props: { readonly friend: FriendView }) => {
 
 const Exchange = (props: { readonly friend: FriendView }) => {
   const { view } = usePage().client;
-  const { troubles, isBlocked } = useTexts("friendship");
+  const { troubles } = useTexts("friendship");
   const friendName = useFriendName();
   let scroller!: HTMLElement;
   return (
@@ -86,12 +88,9 @@ const Exchange = (props: { readonly friend: FriendView }) => {
           {troubles.serverFull(friendName(props.friend))}
         </p>
       </Show>
-      <Show when={props.friend.isBlocked}>
-        <p class="notice">{isBlocked}</p>
-      </Show>
       <Show
-        when={props.friend.lastSentState !== "erased"}
-        fallback={<MailTrouble friend={props.friend} />}
+        when={relationTo(view, props.friend.key) === "friend"}
+        fallback={<UnreachableNotice nara={props.friend} />}
       >
         <Composer friend={props.friend} onSent={() => scroller.scrollTo({ top: 0 })} />
       </Show>

@@ -2,7 +2,7 @@
 import { Show } from "solid-js";
 import { cutText, type TextLimit } from "../../../../nara/codec/written-text.ts";
 import type { FriendView } from "../../../../nara/view/view.ts";
-import { subjectOf, useFriendName } from "../../../base/friend-names.ts";
+import { relationTo, subjectOf, useFriendName } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Face } from "../../../components/creature/creature.tsx";
@@ -43,6 +43,8 @@ const PenFriend = (props: { readonly friend: FriendView }) => {
   const friendName = useFriendName();
   const texts = useTexts("letters");
   const { timeAgo } = useTexts("common");
+  const { view } = usePage().client;
+  const { relations } = useTexts("friendship");
   const unread = (): number => (props.friend.isBlocked ? 0 : props.friend.unreadLetters);
   const error = (): string | undefined => {
     const state = props.friend.lastLetter?.state;
@@ -51,7 +53,8 @@ const PenFriend = (props: { readonly friend: FriendView }) => {
   /** Stands in for the preview. An unopened letter has none, because it is still sealed. */
   const note = (): string | undefined => {
     const { lastLetter, unreadLetters } = props.friend;
-    if (props.friend.isBlocked) return texts.blocked;
+    const relation = relationTo(view, props.friend.key);
+    if (relation === "blocked" || relation === "deleted") return relations[relation];
     if (unreadLetters > 0) return texts.unopened(unreadLetters);
     return lastLetter === null ? texts.writeFirst : error();
   };
