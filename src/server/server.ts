@@ -205,7 +205,7 @@ async function startParts(
         villages,
         homes,
         guidesOf: residents.guidesOf,
-        keyKnownToResidents: async (name) => (await embeddedNaras.lookUp(name))?.publicKey,
+        embeddedNaras,
       },
       { ...options, addressing: mesh, residents: residents.keys },
     );

@@ -10,6 +10,7 @@ import { newPostcard, withHop } from "../../src/nara/services/postcards/chain.ts
 import { reportsCommand } from "../../src/server/admin/reports.ts";
 import { limits } from "../../src/server/base/limits.ts";
 import { createMemoryBus } from "../../src/server/cluster/memory-bus.ts";
+import { tables } from "../../src/server/store/tables.ts";
 import { realCrypto, seedOf } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
@@ -92,6 +93,23 @@ test("a reporter cannot put words into another nara's mouth", async () => {
   expect(await show({ reported: { ...reported, name: "bob" } })).toContain("not registered");
   expect(await show({ reported: named(bob) })).toContain("unproven");
   expect(await show({}, bob)).toContain("unproven");
+});
+
+test("an author who has erased their nara is still proven, but not under another erased name", async () => {
+  const { open, eve, sent, sendAndShow, reportLetter, during, connectionOf, store, clock } =
+    await start();
+  await reportLetter();
+  for (const nara of [eve, await open("bob")]) {
+    await during(connectionOf(nara).request("nara.erase", {}));
+    await clock.pass({ seconds: 1 });
+  }
+  const params = { ...sent[0]!, comment: "Later" };
+  await during(store.table(tables.names).delete("eve"));
+  await during(store.table(tables.registrations).delete("eve"));
+  expect(await sendAndShow(params)).toContain(" proven: ");
+  expect(await sendAndShow({ ...params, reported: { ...named(eve), name: "bob" } })).toContain(
+    "unproven",
+  );
 });
 
 test("a postcard proves its author, or else its first signer", async () => {

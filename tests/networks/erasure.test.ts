@@ -10,6 +10,7 @@ import { limits } from "../../src/server/base/limits.ts";
 import { createMemoryBus } from "../../src/server/cluster/memory-bus.ts";
 import { openErasures } from "../../src/server/erasure/erasures.ts";
 import { writeTombstones } from "../../src/server/erasure/tombstones.ts";
+import { readProvenKey } from "../../src/server/relay/names.ts";
 import { openBackup } from "../../src/server/residents/backup.ts";
 import { openEmbeddedNaras } from "../../src/server/residents/embedded-naras.ts";
 import { createDailyQuota } from "../../src/server/store/daily-quota.ts";
@@ -105,6 +106,36 @@ test("after a lively use and erasure, neither the store nor the residents know t
     expect(neighbour("bob")?.life.online).toBe("ONLINE");
   }
   expect(Object.values(await contentsOf(raw)).join()).toContain("voter_ids");
+});
+
+test("a newspaper that is replayed under another name does not tie its key to that name", async () => {
+  const [home, elsewhere] = [createNetwork(), createNetwork()];
+  home.join(alice.name);
+  const [resident, bob] = [elsewhere.join("resident"), elsewhere.join("bob")];
+  for (const { clock } of [home, elsewhere]) await clock.pass({ minutes: 2 });
+  const [store, bus] = [createMemoryStore(elsewhere.clock), createMemoryBus()];
+  const embedded = await openEmbeddedNaras({
+    store,
+    bus,
+    homes: { homeOf: async () => undefined },
+  });
+  const looks = embedded.answerFor(1);
+  looks.add(resident);
+  const paper = home.broker.traffic.findLast(({ topic }) =>
+    topic.endsWith(`newspaper/${alice.name}`),
+  );
+  const replayed = fromUtf8(paper!.payload).replace(`"${alice.name}"`, '"rude-name"');
+  elsewhere.broker.inject("nara/newspaper/rude-name", utf8(replayed));
+  await elsewhere.clock.pass({ seconds: 5 });
+  await looks.write();
+  await elsewhere.clock.settle();
+
+  expect((await embedded.find("rude-name"))?.publicKey).toBe(alice.publicKey);
+  for (const keyOfName of [embedded.provenKeyOf, (name: string) => readProvenKey(store, name)])
+    expect([await keyOfName("rude-name"), await keyOfName("bob")]).toEqual([
+      undefined,
+      bob.runtime.me.publicKey,
+    ]);
 });
 
 async function start() {

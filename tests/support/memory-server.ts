@@ -35,6 +35,7 @@ export function createMemoryServer(clock: VirtualClock, options: MemoryServerOpt
     clock,
     presentKeyOf: () => undefined,
     metKeyOf: unknown,
+    unprovenKeyOf: unknown,
   });
   const api = createApi({
     store,

@@ -55,6 +55,6 @@ test("a network can be unblocked in another notation", async () => {
 test("mistakes are pointed out", async () => {
   const { run } = start();
   expect(await run(blockCommand, "10.0.0.0/33")).toContain("is not a name, a public key");
-  expect(await run(blockCommand, "nobody")).toContain("No key is registered");
+  expect(await run(blockCommand, "nobody")).toContain("Check the spelling");
   expect(await run(unblockCommand, "eve")).toContain("is not in the list");
 });

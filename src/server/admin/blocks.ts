@@ -5,7 +5,8 @@ import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { readIpRange } from "../base/ip-ranges.ts";
 import { blocksChangedSubject, classifyBlock } from "../entry/blocklist.ts";
 import { quoted } from "../options/given-options.ts";
-import { readStoredKey } from "../relay/names.ts";
+import { readProvenKey } from "../relay/names.ts";
+import { readLooks } from "../residents/embedded-naras.ts";
 import type { Table } from "../store/store.ts";
 import { decodeJson, encodeJson } from "../store/stored-json.ts";
 import { tables } from "../store/tables.ts";
@@ -31,7 +32,7 @@ export const blockCommand: AdminCommand = {
     if (!parsed.ok) return parsed;
     const [target, atMs] = [parsed.value, msOf(clock.nowNs())];
     const isName = classifyBlock(target) === "name";
-    const key = isName ? await readStoredKey(store, target) : undefined;
+    const key = isName ? await readProvenKey(store, target) : undefined;
     const blocks: StoredBlock[] = [{ target, atMs }];
     if (key !== undefined) blocks.push({ target: key, atMs, keyOf: target });
     for (const block of blocks) {
@@ -42,7 +43,11 @@ export const blockCommand: AdminCommand = {
       print(`Blocked ${formatBlock(block)}.`);
     }
     if (isName && key === undefined)
-      print("No key is registered for this name. Check the spelling.");
+      print(
+        (await readLooks(store, target)) === undefined
+          ? "The server does not know this name. Check the spelling."
+          : "No key has proven this name, so only the name is blocked.",
+      );
     return accept(undefined);
   },
 };

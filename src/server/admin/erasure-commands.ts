@@ -1,7 +1,6 @@
 /** `nara-tab inspect NAME` and `nara-tab erase NAME` (docs/how-to/administration.md). */
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
-import * as v from "valibot";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
@@ -15,9 +14,8 @@ import {
   writeTombstones,
 } from "../erasure/tombstones.ts";
 import { quoted } from "../options/given-options.ts";
+import { readProvenKey } from "../relay/names.ts";
 import { parseSouls, readSoulsFile } from "../residents/souls-file.ts";
-import type { Store } from "../store/store.ts";
-import { decodeJson } from "../store/stored-json.ts";
 import { type TableId, tables } from "../store/tables.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
 import { soulsFileOf } from "./export.ts";
@@ -59,7 +57,7 @@ export const eraseCommand: AdminCommand<ProcessDeps> = {
 async function inspect(deps: ProcessDeps, name: string): Promise<Outcome<ErasureTarget>> {
   const { store, print } = deps;
   if (!isValidPeerName(name)) return refuse(`${quoted(name)} is not the name of a nara`);
-  const nara = { name, publicKey: await findPublicKey(store, name) };
+  const nara = { name, publicKey: await readProvenKey(store, name) };
   const usage = new Map<TableId, { label: string; entries: number; bytes: number }>();
   for await (const { tableId, rule, value } of findEntries(store, setOf(nara), deps)) {
     const { entries = 0, bytes = 0 } = usage.get(tableId) ?? {};
@@ -85,19 +83,6 @@ async function inspect(deps: ProcessDeps, name: string): Promise<Outcome<Erasure
   for (const [tableId, { entries, bytes, label }] of usage)
     print(row(tables[tableId].name, entries, bytes, label));
   return accept(nara);
-}
-
-/** Naras without a tunnel, such as Go naras, have no reservation. Only their looks contain their key. */
-async function findPublicKey(store: Store, name: string): Promise<string | undefined> {
-  const reserved = await store.table(tables.names).get(name);
-  const looks =
-    (await store.table(tables.metLooks).get(name)) ??
-    (await store.table(tables.embeddedLooks).get(name));
-  return (
-    (reserved && fromUtf8(reserved)) ??
-    (await readRegistration(store, name))?.key ??
-    decodeJson(v.object({ publicKey: v.string() }), looks)?.publicKey
-  );
 }
 
 async function isResident({ store, options }: ProcessDeps, name: string): Promise<boolean> {

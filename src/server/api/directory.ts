@@ -8,7 +8,7 @@ import type { ApiCaller, ApiHandlers } from "./handler.ts";
 type RemotePresence = ApiResult<"directory.presence">[number];
 
 export interface DirectoryDeps {
-  /** The only key to which the server would grant this name, or undefined if the name is free. */
+  /** The key that has proven this name. */
   ownerOf(name: string): Promise<string | undefined>;
   /** What the residents know about a nara. Without `village`, it lives in the first one. */
   lookUp(

@@ -18,16 +18,15 @@ import { parseMail } from "../../nara/services/friends/mail.ts";
 import { isSignedBy } from "../../nara/services/postcards/authorship.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
+import { wereErasedTogether } from "../erasure/tombstones.ts";
+import { readProvenKey } from "../relay/names.ts";
 import { growthOf } from "../store/daily-quota.ts";
 import type { Store } from "../store/store.ts";
 import { encodeJson } from "../store/stored-json.ts";
 import { tables } from "../store/tables.ts";
-import type { DirectoryDeps } from "./directory.ts";
 import { type ApiHandlers, responseTo } from "./handler.ts";
 
-export interface ReportDeps
-  extends Pick<ServerContext, "clock" | "log">,
-    Pick<DirectoryDeps, "ownerOf"> {
+export interface ReportDeps extends Pick<ServerContext, "clock" | "log"> {
   readonly store: Store;
   readonly crypto: Pick<Crypto, "verify">;
 }
@@ -66,7 +65,9 @@ export function createReportHandlers(deps: ReportDeps): ApiHandlers<"report.send
       const verified = await verifyItem(request, key, deps.crypto);
       if (verified === undefined || !isValidPeerName(reported.name)) return refuse("invalid");
       // Otherwise a reporter could sign a letter with a new key, under the name of its victim.
-      const ownsName = (await deps.ownerOf(reported.name)) === reported.key;
+      const ownsName =
+        (await readProvenKey(deps.store, reported.name)) === reported.key ||
+        (await wereErasedTogether(deps.store, reported.name, reported.key));
       const report: Omit<AbuseReport, "atMs"> = {
         type: item.type,
         reporter: { name, key },

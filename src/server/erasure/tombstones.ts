@@ -13,7 +13,7 @@ import { tables } from "../store/tables.ts";
 
 export interface ErasureTarget {
   readonly name: string;
-  /** Base64. Undefined if the store knows only the name. */
+  /** Base64. Undefined if no key has proven the name. */
   readonly publicKey: string | undefined;
 }
 
@@ -68,4 +68,14 @@ export async function writeTombstones(
 export async function readErasureTime(store: Store, name: string): Promise<number | undefined> {
   const stored = await store.table(tables.erasures).get(nameTombstone(name));
   return stored && Number(fromUtf8(stored));
+}
+
+/** Whether the name and the key were those of one erased nara, whose two tombstones have the same time. */
+export async function wereErasedTogether(
+  store: Store,
+  name: string,
+  publicKey: string,
+): Promise<boolean> {
+  const stored = await store.table(tables.erasures).get(keyTombstone(publicKey));
+  return stored !== undefined && Number(fromUtf8(stored)) === (await readErasureTime(store, name));
 }

@@ -10,6 +10,7 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { readRegistration } from "../api/registrations.ts";
 import { dayMs, limits } from "../base/limits.ts";
 import type { NaraKey } from "../plaza/introductions.ts";
+import { readLooks } from "../residents/embedded-naras.ts";
 import { type DailyQuota, dayOf, growthOf } from "../store/daily-quota.ts";
 import type { Store } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
@@ -22,7 +23,7 @@ export interface NameOwners extends Pick<NameOwnersParts, "metKeyOf"> {
   renew(nara: NaraKey, quota?: DailyQuota): void;
   /** Undefined if no tunnel and no resident has had this name lately. */
   provenKeyOf(name: string): Promise<string | undefined>;
-  /** The only key that can claim this name, or undefined if it is free. */
+  /** The key that has proven this name, with a tunnel or without one. */
   ownerOf(name: string): Promise<string | undefined>;
 }
 
@@ -33,10 +34,22 @@ export interface NameOwnersParts {
   presentKeyOf(name: string): string | undefined;
   /** The key of a nara that the server has met without a tunnel, or long ago. It counts less than the store. */
   metKeyOf(name: string): Promise<string | undefined>;
+  /** The key in a nara's looks, which may not have signed the name. It only keeps other keys from claiming it. */
+  unprovenKeyOf(name: string): Promise<string | undefined>;
 }
 
-/** The key for which the store has reserved this name. */
-export async function readStoredKey(store: Store, name: string): Promise<string | undefined> {
+/**
+ * The key that has proven this name, according to the store. Commands and reports attribute no other key to a name.
+ * Naras without a tunnel, such as Go naras, have no reservation, so only their looks contain their key.
+ */
+export async function readProvenKey(store: Store, name: string): Promise<string | undefined> {
+  const reserved = await readReservedKey(store, name);
+  if (reserved !== undefined) return reserved;
+  const looks = await readLooks(store, name);
+  return looks?.isKeyProven ? looks.publicKey : undefined;
+}
+
+async function readReservedKey(store: Store, name: string): Promise<string | undefined> {
   const stored = await store.table(tables.names).get(name);
   return stored ? fromUtf8(stored) : (await readRegistration(store, name))?.key;
 }
@@ -52,7 +65,8 @@ export function createNameOwners(parts: NameOwnersParts): NameOwners {
   const today = (): number => dayOf(msOf(clock.nowNs()));
 
   const provenKeyOf: NameOwners["provenKeyOf"] = async (name) => {
-    const stored = presentKeyOf(name) === undefined ? await readStoredKey(store, name) : undefined;
+    const stored =
+      presentKeyOf(name) === undefined ? await readReservedKey(store, name) : undefined;
     return presentKeyOf(name) ?? stored;
   };
 
@@ -70,7 +84,8 @@ export function createNameOwners(parts: NameOwnersParts): NameOwners {
   const claim: NameOwners["claim"] = async (nara, quota) => {
     const { name, publicKey } = nara;
     const owner = await provenKeyOf(name);
-    if ((owner ?? (await metKeyOf(name)) ?? publicKey) !== publicKey) return "another's";
+    const known = owner ?? (await metKeyOf(name)) ?? (await parts.unprovenKeyOf(name));
+    if ((known ?? publicKey) !== publicKey) return "another's";
     if (owner !== undefined) {
       renew(nara, quota);
       return "granted";

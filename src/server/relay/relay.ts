@@ -20,6 +20,7 @@ import type { Sources } from "../entry/sources.ts";
 import type { Erasures } from "../erasure/erasures.ts";
 import type { Homes } from "../plaza/homes.ts";
 import type { Villages } from "../plaza/villages.ts";
+import type { EmbeddedNaras } from "../residents/embedded-naras.ts";
 import type { Store } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
 import {
@@ -56,7 +57,7 @@ export interface RelayParts extends ServerContext {
   readonly villages: Pick<Villages, "first" | "plazaOf">;
   readonly homes: Homes;
   guidesOf(village: number): Promise<readonly Guide[]>;
-  keyKnownToResidents(name: string): Promise<string | undefined>;
+  readonly embeddedNaras: Pick<EmbeddedNaras, "lookUp" | "provenKeyOf">;
 }
 
 export interface RelaySettings {
@@ -110,7 +111,8 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
     ...parts,
     presentKeyOf: (name) => residentKeys.get(name) ?? present.byName.get(name)?.publicKey,
     metKeyOf: async (name) =>
-      (await parts.keyKnownToResidents(name)) ?? announced.firstNamed(name)?.publicKey,
+      (await parts.embeddedNaras.provenKeyOf(name)) ?? announced.firstNamed(name)?.publicKey,
+    unprovenKeyOf: async (name) => (await parts.embeddedNaras.lookUp(name))?.publicKey,
   });
   const egress = createEgress({
     ...parts,

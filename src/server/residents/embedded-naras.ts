@@ -32,6 +32,8 @@ export interface EmbeddedNaras {
   lookUp(name: string): Promise<EmbeddedNara | undefined>;
   /** The same for a website, which may show the nara for years. So its looks are kept for longer. */
   find(name: string): Promise<EmbeddedNara | undefined>;
+  /** The key of `lookUp`, but only if it has signed this name. */
+  provenKeyOf(name: string): Promise<string | undefined>;
   /** Answers for a village whose residents run here. */
   answerFor(village: number): VillageLooks;
 }
@@ -50,7 +52,20 @@ export interface EmbeddedNarasParts {
   readonly homes: Pick<Homes, "homeOf">;
 }
 
-/** A request is a name. The answer is an `EmbeddedNara` as JSON, or null. */
+interface KnownNara extends EmbeddedNara {
+  /** The signature of a newspaper does not cover the name, so anybody can replay one under another name. */
+  readonly isKeyProven: boolean;
+}
+
+/** Reads the stored looks of a nara, also while no server runs. */
+export async function readLooks(store: Store, name: string): Promise<KnownNara | undefined> {
+  const stored =
+    (await store.table(tables.metLooks).get(name)) ??
+    (await store.table(tables.embeddedLooks).get(name));
+  return stored && asleep(fromUtf8(stored));
+}
+
+/** A request is a name. The answer is a `KnownNara` as JSON, or null. */
 const subjectOf = (village: number): string => `looks in ${village}`;
 const answerMs = 2000;
 
@@ -65,18 +80,18 @@ export async function openEmbeddedNaras(
     if ((await embedded.get(nara.name)) === undefined) await embedded.keep(nara);
 
   const villageOf = async (name: string) => (await homes.homeOf(name)) ?? firstVillage;
-  const withKeptLooks = async (name: string, known: EmbeddedNara | undefined) => {
-    if (known?.aura.primary && known.id) return known;
-    const earlier = (await met.get(name)) ?? (await embedded.get(name));
+  const withKeptLooks = async (name: string, known: KnownNara | undefined) => {
+    if (known?.aura.primary && known.id && known.isKeyProven) return known;
+    const earlier = await readLooks(store, name);
     return known && earlier ? withEarlierLooks(known, earlier) : (known ?? earlier);
   };
 
-  const lookUp: EmbeddedNaras["lookUp"] = async (name) => {
+  const lookUp = async (name: string): Promise<KnownNara | undefined> => {
     if (!isValidPeerName(name)) return undefined;
     const village = await villageOf(name);
     const answer = await bus.request(subjectOf(village), utf8(name), answerMs);
     // Only servers can answer, and they are trusted.
-    const known: EmbeddedNara | null = answer.ok ? JSON.parse(fromUtf8(answer.value)) : null;
+    const known: KnownNara | null = answer.ok ? JSON.parse(fromUtf8(answer.value)) : null;
     const nara = await withKeptLooks(name, known ?? undefined);
     return nara && village !== firstVillage ? { ...nara, village } : nara;
   };
@@ -102,28 +117,40 @@ export async function openEmbeddedNaras(
   };
 
   return {
-    lookUp,
+    lookUp: async (name) => toEmbedded(await lookUp(name)),
+    async provenKeyOf(name) {
+      const nara = await lookUp(name);
+      return nara?.isKeyProven ? nara.publicKey : undefined;
+    },
     answerFor,
     async find(name) {
       const nara = await lookUp(name);
       if (nara?.aura.primary && !embedded.has(nara)) void embedded.keep(nara);
-      return nara;
+      return toEmbedded(nara);
     },
   };
+}
+
+function toEmbedded(known: KnownNara | undefined): EmbeddedNara | undefined {
+  if (known === undefined) return undefined;
+  const { isKeyProven: _, ...nara } = known;
+  return nara;
 }
 
 /** The resident that has seen the nara last answers. */
 function askResidents(
   residents: ReadonlyMap<AskedResident, LastActions>,
   name: string,
-): EmbeddedNara | undefined {
+): KnownNara | undefined {
   const [latest, ...others] = [...residents]
     .flatMap(([resident, lastActions]) => {
       const neighbour = resident.neighbour(name);
-      return neighbour?.life.online ? [{ neighbour, lastActions }] : [];
+      return neighbour?.life.online ? [{ resident, neighbour, lastActions }] : [];
     })
     .sort((one, other) => lastSeenS(other.neighbour) - lastSeenS(one.neighbour))
-    .map(({ neighbour, lastActions }) => describeNeighbour(neighbour, lastActions));
+    .map(({ resident, neighbour, lastActions }) =>
+      describeNeighbour(resident, neighbour, lastActions),
+    );
   if (latest !== undefined) return others.reduce(withEarlierLooks, latest);
   // Nobody else has met a resident that lives alone.
   for (const [resident, lastActions] of residents) {
@@ -140,10 +167,11 @@ function openKeptLooks(table: Table) {
     ttlAutopurge: true,
   });
   /** Without the buzz, which changes all the time. */
-  const textOf = (nara: EmbeddedNara): string => JSON.stringify({ ...looksOf(nara), buzz: 0 });
+  const textOf = (nara: KnownNara): string =>
+    JSON.stringify({ ...looksOf(nara), buzz: 0, isKeyProven: nara.isKeyProven });
   return {
-    has: (nara: EmbeddedNara): boolean => written.get(nara.name) === textOf(nara),
-    keep(nara: EmbeddedNara): Promise<unknown> {
+    has: (nara: KnownNara): boolean => written.get(nara.name) === textOf(nara),
+    keep(nara: KnownNara): Promise<unknown> {
       written.set(nara.name, textOf(nara));
       return table.put(nara.name, utf8(textOf(nara)));
     },
@@ -154,28 +182,37 @@ function openKeptLooks(table: Table) {
   };
 }
 
-function asleep(stored: string): EmbeddedNara | undefined {
+function asleep(stored: string): KnownNara | undefined {
   const looks = v.safeParse(storedLooks, stored);
   return looks.success ? { ...looks.output, isOnline: false, lastAction: null } : undefined;
 }
 
 /** Residents that have restarted may know only the hey_there of a nara, which contains no looks. The shape follows from the id. */
-function withEarlierLooks(known: EmbeddedNara, earlier: EmbeddedNara): EmbeddedNara {
+function withEarlierLooks(known: KnownNara, earlier: KnownNara): KnownNara {
   if (known.publicKey !== earlier.publicKey) return known;
   const looks = looksOf(known.aura.primary === "" ? earlier : known);
-  return { ...known, ...looks, id: known.id || earlier.id };
+  const isKeyProven = known.isKeyProven || earlier.isKeyProven;
+  return { ...known, ...looks, id: known.id || earlier.id, isKeyProven };
 }
 
 const lastSeenS = ({ life }: Neighbour): number => life.lastSeenS;
 
-const describeNeighbour = (neighbour: Neighbour, lastActions: LastActions): EmbeddedNara => ({
+const describeNeighbour = (
+  { runtime: { keyring } }: AskedResident,
+  neighbour: Neighbour,
+  lastActions: LastActions,
+): KnownNara => ({
   ...looksOf({ ...neighbour.status, name: neighbour.name }),
+  isKeyProven:
+    keyring.isProven(neighbour.name) &&
+    keyring.keyOf(neighbour.name) === neighbour.status.publicKey,
   isOnline: isOnline(neighbour),
   lastAction: lastActions.of(neighbour.name),
 });
 
-const describeResident = (resident: AskedResident, lastActions: LastActions): EmbeddedNara => ({
+const describeResident = (resident: AskedResident, lastActions: LastActions): KnownNara => ({
   ...looksOf(resident.me()),
+  isKeyProven: true,
   isOnline: true,
   lastAction: lastActions.of(resident.name),
 });
@@ -205,6 +242,7 @@ const storedLooks = v.pipe(
     trend: v.string(),
     trendEmoji: v.string(),
     buzz: v.number(),
+    isKeyProven: v.optional(v.boolean(), false),
   }),
 );
 
