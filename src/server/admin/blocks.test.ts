@@ -58,3 +58,32 @@ test("mistakes are pointed out", async () => {
   expect(await run(blockCommand, "nobody")).toContain("Check the spelling");
   expect(await run(unblockCommand, "eve")).toContain("is not in the list");
 });
+
+test("a name that looks like an address or an option is never mistaken for one", async () => {
+  const { run, startServer } = start();
+  const [server, name] = [await startServer(), "203.0.113.6"];
+  expect(await run(blockCommand, name)).toContain(`Write ${name}/32 or name:${name}`);
+  for (const target of [name, "--yes", "eve"]) await run(blockCommand, `name:${target}`);
+  expect([name, "--yes", "eve"].every((blocked) => server.hasNara(blocked))).toBe(true);
+  expect(server.hasAddress(name)).toBe(false);
+  await run(unblockCommand, `name:${name}`);
+  await run(blockCommand, `${name}/32`);
+  expect([server.hasNara(name), server.hasAddress(name)]).toEqual([false, true]);
+});
+
+test("a name that is known only from a newspaper is blocked without the key in it", async () => {
+  const { store, run } = start();
+  const looks = {
+    name: "eve",
+    id: "",
+    publicKey: key,
+    flair: "",
+    trend: "",
+    trendEmoji: "",
+    buzz: 0,
+  };
+  const personality = { agreeableness: 0, sociability: 0, chill: 0 };
+  const stored = JSON.stringify({ ...looks, personality, aura: { primary: "", secondary: "" } });
+  await store.table(tables.metLooks).put("eve", utf8(stored));
+  expect(await run(blockCommand, "eve")).toMatch(/^Blocked eve.\nNo key has proven this name/);
+});

@@ -2,8 +2,14 @@
 import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { isValidPeerName } from "../../nara/identity/names.ts";
 import { readIpRange } from "../base/ip-ranges.ts";
-import { blocksChangedSubject, classifyBlock } from "../entry/blocklist.ts";
+import {
+  blocksChangedSubject,
+  classifyBlock,
+  formatName,
+  withoutNamePrefix,
+} from "../entry/blocklist.ts";
 import { quoted } from "../options/given-options.ts";
 import { readProvenKey } from "../relay/names.ts";
 import { readLooks } from "../residents/embedded-naras.ts";
@@ -18,7 +24,7 @@ type StoredBlock = v.InferOutput<typeof blockSchema> & { readonly target: string
 
 export const blockCommand: AdminCommand = {
   operands: ["[TARGET]"],
-  help: "block a name with its key, a key, an IP address or a CIDR; without TARGET, list the blocks",
+  help: "block a name with its key, a key, or a CIDR; without TARGET, list the blocks",
   async run({ operands: [operand] }, { store, bus, clock, print }) {
     const table = store.table(tables.blocks);
     if (operand === undefined) {
@@ -28,11 +34,16 @@ export const blockCommand: AdminCommand = {
       if (blocks.length === 0) print("There are no blocks in the store.");
       return accept(undefined);
     }
+    if (classifyBlock(operand) === "address" && isValidPeerName(operand))
+      return refuse(
+        `${operand} can be an address or the name of a nara. Write ${operand}/32 or ${formatName(operand)}`,
+      );
     const parsed = parseTarget(operand);
     if (!parsed.ok) return parsed;
     const [target, atMs] = [parsed.value, msOf(clock.nowNs())];
     const isName = classifyBlock(target) === "name";
-    const key = isName ? await readProvenKey(store, target) : undefined;
+    const name = withoutNamePrefix(target);
+    const key = isName ? await readProvenKey(store, name) : undefined;
     const blocks: StoredBlock[] = [{ target, atMs }];
     if (key !== undefined) blocks.push({ target: key, atMs, keyOf: target });
     for (const block of blocks) {
@@ -44,7 +55,7 @@ export const blockCommand: AdminCommand = {
     }
     if (isName && key === undefined)
       print(
-        (await readLooks(store, target)) === undefined
+        (await readLooks(store, name)) === undefined
           ? "The server does not know this name. Check the spelling."
           : "No key has proven this name, so only the name is blocked.",
       );
@@ -76,12 +87,12 @@ export const unblockCommand: AdminCommand = {
   },
 };
 
-/** Normalises addresses, so that `unblock` finds them in any notation. */
+/** Normalises names and addresses, so that `unblock` finds them in any notation. */
 export function parseTarget(text: string): Outcome<string> {
   if (classifyBlock(text) === undefined)
     return refuse(`${quoted(text)} is not a name, a public key, an IP address or a CIDR`);
   const [address, bits] = readIpRange(text) ?? [];
-  if (address === undefined) return accept(text);
+  if (address === undefined) return accept(formatName(withoutNamePrefix(text)));
   return accept(bits === 8 * address.toByteArray().length ? `${address}` : `${address}/${bits}`);
 }
 

@@ -17,6 +17,8 @@ export interface AdminCommand<Deps = AdminDeps> {
   readonly help: string;
   /** The command replaces all data, so the data may be missing or have any format. */
   readonly replacesData?: true;
+  /** The command changes nothing, so it also works beside a server of an older version. */
+  readonly isReadOnly?: true;
   /** A refusal is one line for the operator, and makes the exit code 1. */
   run(args: AdminArgs, deps: Deps): Promise<Outcome<void>>;
 }
@@ -32,7 +34,7 @@ export interface AdminDeps {
   /** Reaches the running servers. While none runs, a request is refused with "nobody". */
   readonly bus: Pick<Bus, "publish" | "request">;
   readonly clock: Clock;
-  /** Writes a line to standard output. Pass text from users through `oneLine` first. */
+  /** Writes a line to standard output. Escape control characters in text from users first, as reports.ts does. */
   print(line: string): void;
 }
 

@@ -5,6 +5,7 @@ import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { readRegistration } from "../api/registrations.ts";
+import { withoutNamePrefix } from "../entry/blocklist.ts";
 import { findEntries, purge } from "../erasure/purge.ts";
 import {
   type ErasureTarget,
@@ -22,9 +23,10 @@ import { soulsFileOf } from "./export.ts";
 
 export const inspectCommand: AdminCommand<ProcessDeps> = {
   operands: ["NAME"],
+  isReadOnly: true,
   help: "show what the server stores about a nara, without its content",
-  async run({ operands: [name = ""] }, deps) {
-    const inspected = await inspect(deps, name);
+  async run({ operands: [operand = ""] }, deps) {
+    const inspected = await inspect(deps, withoutNamePrefix(operand));
     return inspected.ok ? accept(undefined) : inspected;
   },
 };
@@ -33,7 +35,8 @@ export const eraseCommand: AdminCommand<ProcessDeps> = {
   operands: ["NAME"],
   switches: ["yes"],
   help: "erase a nara for good; --yes skips the confirmation",
-  async run({ operands: [name = ""], switches }, deps) {
+  async run({ operands: [operand = ""], switches }, deps) {
+    const name = withoutNamePrefix(operand);
     if (await isResident(deps, name)) return refuse(`${name} is a resident, and cannot be erased`);
     const nara = await inspect(deps, name);
     if (!nara.ok) return nara;

@@ -1,6 +1,7 @@
 /** `nara-tab reports` */
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import { type AbuseReport, reportSchema } from "../api/reports.ts";
+import { formatName } from "../entry/blocklist.ts";
 import { decodeJson } from "../store/stored-json.ts";
 import { tables } from "../store/tables.ts";
 import type { AdminCommand } from "./command.ts";
@@ -53,13 +54,13 @@ const summarise = (id: string, { atMs, type, proof, reported, reporter }: AbuseR
     id,
     type.padEnd(8),
     verdicts[proof][0].padEnd(9),
-    `${reported.name}, reported by ${reporter.name}`,
+    `${formatName(reported.name)}, reported by ${formatName(reporter.name)}`,
   ].join("  ");
 
 const formatReport = ({ atMs, type, proof, reported, reporter, text, comment }: AbuseReport) => [
   `Received:    ${formatTime(atMs)}`,
-  `Reported:    ${reported.name} (key ${reported.key})`,
-  `Reporter:    ${reporter.name} (key ${reporter.key})`,
+  `Reported:    ${formatName(reported.name)} (key ${reported.key})`,
+  `Reporter:    ${formatName(reporter.name)} (key ${reporter.key})`,
   `Authorship:  ${verdicts[proof].join(": ")}`,
   ...quote({ letter: "Letter", postcard: "Postcard", profile: "Nickname" }[type], text),
   ...quote("Reporter's comment", comment),

@@ -30,11 +30,21 @@ export const blocksChangedSubject = "blocks changed";
 /** The bus delivers at most once, so the table is also polled. */
 const pollIntervalMs = 60_000;
 
+/** Marks a name explicitly, because a nara can have one that looks like an IPv4 address or an option. */
+const namePrefix = "name:";
+
+export const withoutNamePrefix = (text: string): string =>
+  text.startsWith(namePrefix) ? text.slice(namePrefix.length) : text;
+
+/** The name as commands and lists need it: with the prefix only if it could be mistaken. */
+export const formatName = (name: string): string =>
+  name.startsWith("-") || readIpRange(name) !== undefined ? namePrefix + name : name;
+
 /** Returns undefined if the text cannot be blocked. */
 export function classifyBlock(text: string): "address" | "key" | "name" | undefined {
   if (readIpRange(text) !== undefined) return "address";
   if (v.is(keySchema, text)) return "key";
-  return isValidPeerName(text) ? "name" : undefined;
+  return isValidPeerName(withoutNamePrefix(text)) ? "name" : undefined;
 }
 
 /** @param options.blocklist the file, which need not exist */
@@ -52,7 +62,9 @@ export async function openBlocklist(
     if (entries.join() === lists[origin].join()) return;
     lists[origin] = entries;
     const all = [...lists.table, ...lists.file];
-    naras = new Set(all.filter((entry) => classifyBlock(entry) !== "address"));
+    naras = new Set(
+      all.filter((entry) => classifyBlock(entry) !== "address").map(withoutNamePrefix),
+    );
     ranges = ipRangesOf(...all);
     warn(`blocked names and keys: ${naras.size}, blocked networks: ${ranges.length}`);
     changes.notify();

@@ -10,6 +10,8 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { decodeSyncEvent, kindOf, namesIn } from "../../nara/events/sync-event.ts";
 import { acquaintanceType } from "../../nara/trust/acquaintances.ts";
 import { erasedMarker } from "../../shared/erasure.ts";
+import { reportSchema } from "../api/reports.ts";
+import { classifyBlock, withoutNamePrefix } from "../entry/blocklist.ts";
 import { decodeJson, encodeJson } from "../store/stored-json.ts";
 import type { TableId } from "../store/tables.ts";
 import type { NaraSet } from "./tombstones.ts";
@@ -58,10 +60,15 @@ export const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
   villageBackups: { label: "the same, in other villages", redact: redactBackup },
 
   // The operator must still be able to handle a report, and erasure must not lift a block.
-  reports: { label: "reports by or about it (not erased)", redact: redactReport, isRetained: true },
+  reports: {
+    label: "reports by or about it (not erased)",
+    redact: (value, naras) => (isReportOf(value, naras) ? undefined : value),
+    isRetained: true,
+  },
   blocks: {
     label: "blocks (not erased)",
-    matchesKey: (key, naras) => naras.hasName(key) || naras.hasKey(key),
+    matchesKey: (key, naras) =>
+      classifyBlock(key) === "name" ? naras.hasName(withoutNamePrefix(key)) : naras.hasKey(key),
     isRetained: true,
   },
 
@@ -80,14 +87,10 @@ function redactRegistration(value: Uint8Array, naras: NaraSet): Uint8Array | und
   return key !== undefined && naras.hasKey(key) ? undefined : value;
 }
 
-const partySchema = v.object({ name: v.string(), key: v.string() });
-
-function redactReport(value: Uint8Array, naras: NaraSet): Uint8Array | undefined {
-  const report = decodeJson(v.object({ reporter: partySchema, reported: partySchema }), value);
+function isReportOf(value: Uint8Array, naras: NaraSet): boolean {
+  const report = decodeJson(v.pick(reportSchema, ["reporter", "reported"]), value);
   const parties = report ? [report.reporter, report.reported] : [];
-  return parties.some(({ name, key }) => naras.hasName(name) || naras.hasKey(key))
-    ? undefined
-    : value;
+  return parties.some(({ name, key }) => naras.hasName(name) || naras.hasKey(key));
 }
 
 function redactRecovery(value: Uint8Array, naras: NaraSet): Uint8Array {
