@@ -122,9 +122,12 @@ test("users in two villages lose nothing on the way to a cluster and back, and n
   expect(withoutHead(vapidKeysIn(last))).toEqual(withoutHead(vapidKeysIn(first)));
   await single.stop();
 
-  // The same file restores the cluster.
+  // The same file restores the cluster, and undoes later changes.
+  await admin("unblock", "eve", ...inNats);
+  await admin("block", "bob-later", ...inNats);
   expect(await adminError("import", file, ...inNats)).toContain("not empty");
   await admin("import", file, "--replace", ...inNats);
+  expect(await admin("block", ...inNats)).not.toContain("bob-later");
   const restored = await startWith(inNats);
   await expectNothingLost([restored, restored]);
 }, 300_000);

@@ -86,15 +86,18 @@ test("the server and the commands refuse newer data", async () => {
   expect(await adminError("status", "--data-dir", folder)).toContain("written by a newer version");
 });
 
-test("data of release 0.2 is migrated, and survives export and import", async () => {
+test("data of release 0.2 is migrated by import and by the server, but not by export", async () => {
   const [source, target, file] = [newFolder(), newFolder(), join(newFolder(), "backup.gz")];
   await writeLegacyData(await lockStore(source));
   mkdirSync(join(source, "store", "parcels"));
   await admin("export", file, "--data-dir", source);
-  expect(existsSync(join(source, "store", "parcels"))).toBe(false);
-  const store = await lockStore(source);
+  expect(await admin("status", "--data-dir", source)).toContain("format 0");
+  expect(existsSync(join(source, "store", "parcels"))).toBe(true);
+  await admin("import", file, "--data-dir", target);
+  const store = await lockStore(target);
   expect(await readFormat(store)).toEqual({ ok: true, value: currentFormat });
   await store.close();
-  await admin("import", file, "--data-dir", target);
   await expectLegacyData(await startIn(target));
+  await startIn(source);
+  expect(existsSync(join(source, "store", "parcels"))).toBe(false);
 });

@@ -5,7 +5,7 @@ import type { Log } from "../../nara/base/ports.ts";
 import { createContext } from "../base/context.ts";
 import { argumentTypes, quoted } from "../options/given-options.ts";
 import type { Options } from "../options/options.ts";
-import { currentFormat, readFormat, upgradeFormat } from "../store/format.ts";
+import { currentFormat, readFormat, validateFormat } from "../store/format.ts";
 import type { AdminArgs, AdminCommand, AdminDeps, ProcessDeps } from "./command.ts";
 import { adminCommands } from "./commands.ts";
 import { connectToData } from "./connect.ts";
@@ -92,8 +92,8 @@ export async function runCommand(
   };
   const deps = { ...terminal, store, bus, clock, options, showProgress };
   const execute = async (): Promise<Outcome<void>> => {
-    const prepared = command.replacesData ? accept(undefined) : await prepareData(deps);
-    return prepared.ok ? command.run({ operands, switches }, deps) : prepared;
+    const checked = command.replacesData ? accept(undefined) : await validateData(command, deps);
+    return checked.ok ? command.run({ operands, switches }, deps) : checked;
   };
 
   // Operations wait during an outage of the store, but an operator must get an answer.
@@ -110,14 +110,18 @@ export async function runCommand(
   }
 }
 
-/** Migrates older data like a server, unless servers are using it. */
-async function prepareData({ store, bus }: AdminDeps): Promise<Outcome<void>> {
-  const format = await readFormat(store);
+/** Only the server and `import` migrate, so that the version that wrote the data can still use it. */
+async function validateData(
+  { isReadOnly }: AdminCommand<ProcessDeps>,
+  deps: AdminDeps,
+): Promise<Outcome<void>> {
+  const format = await readFormat(deps.store);
   if (!format.ok) return format;
-  const isOlder = format.value !== "importing" && format.value < currentFormat;
-  if (isOlder && (await isServerRunning(bus)))
+  const error = validateFormat(format.value);
+  if (error !== undefined) return refuse(error);
+  if (!isReadOnly && format.value !== currentFormat && (await isServerRunning(deps)))
     return refuse("the running server has an older version. Restart it with this one first");
-  return upgradeFormat(store);
+  return accept(undefined);
 }
 
 const usage = (name: string, { operands, switches = [] }: AdminCommand<ProcessDeps>): string =>

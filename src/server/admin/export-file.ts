@@ -14,7 +14,7 @@ import { constants, createGunzip, createGzip } from "node:zlib";
 import * as v from "valibot";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { errorCode } from "../base/error-code.ts";
-import { currentFormat, validateFormat } from "../store/format.ts";
+import { validateFormat } from "../store/format.ts";
 import type { StoredEntry } from "../store/store.ts";
 
 export interface ExportedEntry extends StoredEntry {
@@ -39,10 +39,11 @@ const lineSchema = v.variant("type", [
 /** An error of `entries` is passed on, and the file gets no valid end. */
 export async function* encodeExport(
   entries: AsyncIterable<ExportedEntry>,
+  format: number,
   createdAt: Date,
 ): AsyncIterable<Uint8Array> {
   async function* lines() {
-    yield { type: "nara-tab export", format: currentFormat, createdAt };
+    yield { type: "nara-tab export", format, createdAt };
     let written = 0;
     for await (const { value, ...entry } of entries) {
       yield { type: "entry", ...entry, value: Buffer.from(value).toString("base64") };

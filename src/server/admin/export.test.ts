@@ -180,3 +180,19 @@ test("--replace rolls back data of a newer version", async () => {
   expect((await importInto(target, "replace")).ok).toBe(true);
   expect((await upgradeFormat(target)).ok).toBe(true);
 });
+
+test("an export has each entry once, and the format of its data", async () => {
+  const { source, file, exportFrom } = setUp();
+  await source.table(tables.reserveSegments).put("segment", value);
+  await exportFrom(source);
+  expect(String(gunzipSync(fs.readFileSync(file)))).toMatch(/"format":0,.*"entries":1}/s);
+});
+
+test("a live lease shows a server that ignores commands, and a released one does not", async () => {
+  const { source, target, exportFrom, importInto } = setUp();
+  await exportFrom(source);
+  await target.table(tables.leases).put("village 1", value);
+  expect(await importInto(target, "replace")).toEqual(refusalWith("Stop it first"));
+  await target.table(tables.leases).put("village 1", new Uint8Array());
+  expect((await importInto(target, "replace")).ok).toBe(true);
+});

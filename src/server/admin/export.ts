@@ -11,6 +11,7 @@ import { replaceFile } from "../base/replace-file.ts";
 import { readBlocklistFile } from "../entry/blocklist.ts";
 import type { Options } from "../options/options.ts";
 import { lineOfSoul, readSoulsFile } from "../residents/souls-file.ts";
+import { readFormat } from "../store/format.ts";
 import type { TableSpec } from "../store/store.ts";
 import { encodeJson } from "../store/stored-json.ts";
 import { tables } from "../store/tables.ts";
@@ -41,10 +42,14 @@ const scanOrder = [
 
 export const exportCommand: AdminCommand<ProcessDeps> = {
   operands: ["FILE"],
+  isReadOnly: true,
   help: "write all data into a file, as a backup or to move it; - is standard output",
   async run({ operands: [file = ""] }, deps) {
     const { stdout, clock, printError, showProgress } = deps;
     if (file === "-" && stdout.isTTY) return refuse("the export is binary. Redirect it to a file");
+    const format = await readFormat(deps.store);
+    if (!format.ok) return format;
+    if (format.value === "importing") return refuse("an import is running");
     const startedMs = msOf(clock.nowNs());
     let count = 0;
     async function* entries() {
@@ -54,7 +59,7 @@ export const exportCommand: AdminCommand<ProcessDeps> = {
         yield entry;
       }
     }
-    const content = encodeExport(entries(), new Date(startedMs));
+    const content = encodeExport(entries(), format.value, new Date(startedMs));
     const target = file === "-" ? "standard output" : file;
     try {
       if (file === "-") await pipeline(content, stdout);
@@ -69,8 +74,17 @@ export const exportCommand: AdminCommand<ProcessDeps> = {
 
 async function* readEntries(deps: ProcessDeps, nowMs: number): AsyncIterable<ExportedEntry> {
   const { store, options } = deps;
+  // The second scan of the reserve table adds only what has changed since the first.
+  const exportedReserve = new Set<string>();
   for (const spec of scanOrder)
-    for await (const entry of store.table(spec).scan()) yield { table: spec.name, ...entry };
+    for await (const entry of store.table(spec).scan()) {
+      if (spec === tables.reserveSegments) {
+        const version = `${entry.writtenMs} ${entry.key}`;
+        if (exportedReserve.has(version)) continue;
+        exportedReserve.add(version);
+      }
+      yield { table: spec.name, ...entry };
+    }
 
   const file = soulsFileOf(options);
   const souls = file === undefined ? accept([]) : readSoulsFile(file);

@@ -74,8 +74,11 @@ async function verifyFile(file: FileHandle, { showProgress }: ProcessDeps): Prom
 }
 
 async function verifyTarget({ souls }: Summary, mayReplace: boolean, deps: ProcessDeps) {
-  const { store, bus, options } = deps;
-  if (await isServerRunning(bus)) throw new Error("a server is using the data. Stop it first");
+  const { store, options } = deps;
+  if (await isServerRunning(deps))
+    throw new Error(
+      "a server is using the data. Stop it first, or wait 20 seconds if it has crashed",
+    );
   if (mayReplace) return;
   const stored = await format.readFormat(store);
   if (!stored.ok) throw new Error(stored.refusal);

@@ -7,7 +7,7 @@ import type { Cancel } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { Census } from "../cluster/census.ts";
-import { currentFormat } from "../store/format.ts";
+import { readFormat } from "../store/format.ts";
 import { decodeJson, encodeJson } from "../store/stored-json.ts";
 import { tables } from "../store/tables.ts";
 import type { AdminCommand, AdminDeps, ProcessDeps } from "./command.ts";
@@ -23,17 +23,27 @@ const requestStatus = (bus: AdminDeps["bus"]) =>
   bus.request(subject, new Uint8Array(), limits.connection.deadlineMs);
 
 /** A server that does not respond counts as running. */
-export async function isServerRunning(bus: AdminDeps["bus"]): Promise<boolean> {
+export async function isServerRunning({ store, bus }: AdminDeps): Promise<boolean> {
   const response = await requestStatus(bus);
-  return response.ok || response.refusal !== "nobody";
+  return response.ok || response.refusal !== "nobody" || hasLiveLease(store);
+}
+
+/** Servers of release 0.2 ignore the request, but hold leases. Those of a crashed server last some seconds. */
+async function hasLiveLease(store: AdminDeps["store"]): Promise<boolean> {
+  for await (const { value } of store.table(tables.leases).scan())
+    if (value.length > 0) return true;
+  return false;
 }
 
 export const statusCommand: AdminCommand<ProcessDeps> = {
   operands: [],
+  isReadOnly: true,
   help: "show the running servers, and how full each table is",
   async run(_, { store, bus, options: { dataDir }, print }) {
-    print(`data     ${dataDir === undefined ? "NATS" : resolve(dataDir)}, format ${currentFormat}`);
-    print(`servers  ${await describeServers(bus)}`);
+    const format = await readFormat(store);
+    if (!format.ok) return format;
+    print(`data     ${dataDir === undefined ? "NATS" : resolve(dataDir)}, format ${format.value}`);
+    print(`servers  ${await describeServers(store, bus)}`);
     const printRow = (name: string, ...cells: string[]): void =>
       print(name.padEnd(20) + cells.map((cell) => cell.padStart(10)).join(""));
     print("");
@@ -47,9 +57,12 @@ export const statusCommand: AdminCommand<ProcessDeps> = {
   },
 };
 
-async function describeServers(bus: AdminDeps["bus"]): Promise<string> {
+async function describeServers(store: AdminDeps["store"], bus: AdminDeps["bus"]): Promise<string> {
   const response = await requestStatus(bus);
-  if (!response.ok && response.refusal === "nobody") return "none running";
+  if (!response.ok && response.refusal === "nobody")
+    return (await hasLiveLease(store))
+      ? "running with an older version, or just crashed"
+      : "none running";
   const status = decodeJson(statusSchema, response.ok ? response.value : undefined);
   if (status === undefined) return "not responding";
   return `${status.servers} running (version ${status.version}), visitors: ${status.visitors}`;

@@ -1,7 +1,8 @@
 /**
  * The format version of the stored data. A change that an older server would misread needs a migration here,
- * which raises the version. Servers of one version may share a cluster, so an incompatible change of their
- * messages on the bus raises it too, with an empty migration. Say so in the changelog. Data without a version, from release 0.2, has version 0.
+ * which raises the version. Servers with the same format may share a cluster, so an incompatible change of their
+ * messages on the bus raises it too, with an empty migration. Say so in the changelog. Data without a version,
+ * from release 0.2, has version 0.
  */
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
