@@ -13,8 +13,8 @@ import {
   repeatableImports,
 } from "./scripts/loading-plugins.ts";
 
-/** For src/worker/protocol-version.ts. */
-const define = { buildId: computeBuildId() };
+/** For src/worker/build-id.ts. */
+const define = { injectedBuildId: computeBuildId() };
 
 /** Writes the names and hashes of all files of the app into the service worker, which stores them. */
 const serviceWorker = VitePWA({

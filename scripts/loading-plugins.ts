@@ -17,7 +17,7 @@ export const integrityOf = (folder: string, file: string): string =>
     .digest("base64")}`;
 
 /**
- * A hash of the page's sources, so that all servers that were built from the same sources have the same id.
+ * A hash of the page's sources without their tests, so that all servers that were built from the same sources have the same id.
  * It is above 2^48, because the host of a legacy build yields only to a number above its build time.
  */
 export function computeBuildId(): number {
@@ -26,6 +26,7 @@ export function computeBuildId(): number {
       readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => join(folder, name)),
     )
     .filter((path) => !path.startsWith(join("src", "server")) && statSync(path).isFile())
+    .filter((path) => !/\.test\.tsx?$|[\\/]testing[\\/]/.test(path))
     .concat("index.html", "village.html", "vite.config.ts", "package-lock.json");
   const hash = createHash("sha256").update(process.env.VITE_PLAZA_URL ?? "");
   for (const path of sources.sort()) hash.update(readFileSync(path));

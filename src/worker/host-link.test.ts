@@ -1,16 +1,10 @@
 import { expect, test, vi } from "vitest";
 import { createVirtualClock } from "../nara/testing/virtual-clock.ts";
 import { createHostLink, type HostTrouble, type WorkerPort } from "./host-link.ts";
-import {
-  hostIsEnding,
-  protocolVersion,
-  type ToHost,
-  type ToLink,
-  type ToPage,
-} from "./protocol.ts";
+import { buildId, hostIsEnding, type ToHost, type ToLink, type ToPage } from "./protocol.ts";
 import { createMemoryLocks } from "./testing/memory-locks.ts";
 
-const welcome: ToPage = { type: "welcome", protocol: protocolVersion, epoch: "e1" };
+const welcome: ToPage = { type: "welcome", protocol: buildId, epoch: "e1" };
 
 test("a page takes its lock before it says hello, and holds it", async () => {
   const page = setUp();
@@ -20,7 +14,7 @@ test("a page takes its lock before it says hello, and holds it", async () => {
   expect(page.workers[0]?.said).toEqual([
     {
       type: "hello",
-      protocol: protocolVersion,
+      protocol: buildId,
       loadedAtMs: 1000,
       pageLock: "page 1",
       bringsNara: false,
@@ -165,7 +159,7 @@ test("the page reloads when a host of another build stays", async () => {
   const page = setUp();
   page.link.hello();
   await page.clock.settle();
-  page.workers[0]?.tell({ ...welcome, protocol: protocolVersion + 1 });
+  page.workers[0]?.tell({ ...welcome, protocol: buildId + 1 });
   expect(page.heard).toEqual([]);
   expect(page.reload).toHaveBeenCalledOnce();
 });

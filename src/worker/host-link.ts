@@ -7,9 +7,9 @@ import type { Language } from "../locales/languages.ts";
 import type { Cancel, Clock } from "../nara/base/ports.ts";
 import type { Locks } from "./locks.ts";
 import {
+  buildId,
   hostIsEnding,
   type NaraCopy,
-  protocolVersion,
   type ToHost,
   type ToLink,
   type ToPage,
@@ -120,7 +120,7 @@ export function createHostLink(parts: HostLinkParts): HostLink {
     if (message.type === "welcome") {
       cancelTimeout?.();
       cancelTimeout = undefined;
-      if (message.protocol !== protocolVersion) {
+      if (message.protocol !== buildId) {
         reportTrouble({ type: "outdated" });
         if (message.protocol !== hostIsEnding) parts.reload();
         else cancelTimeout = parts.clock.after(oldHostStopMs, reopenWorker);
@@ -191,7 +191,7 @@ export function createHostLink(parts: HostLinkParts): HostLink {
     const { origin, loadedAtMs, bringsNara, invitation, language } = parts;
     worker.post({
       type: "hello",
-      protocol: protocolVersion,
+      protocol: buildId,
       loadedAtMs,
       pageLock,
       outlivesPages,

@@ -23,13 +23,7 @@ import type { HostLanguage } from "./host-language.ts";
 import { createNaraCopies } from "./nara-copies.ts";
 import { createNaraRunner, type NaraRunnerParts } from "./nara-runner.ts";
 import { parseToHost } from "./parse-to-host.ts";
-import {
-  type CommandName,
-  hostIsEnding,
-  type PagePort,
-  protocolVersion,
-  type ToHost,
-} from "./protocol.ts";
+import { buildId, type CommandName, hostIsEnding, type PagePort, type ToHost } from "./protocol.ts";
 
 export interface HostParts extends Omit<NaraRunnerParts, "onState" | "onDelta">, HostLanguage {
   /** How the clock is corrected, if it is. */
@@ -163,13 +157,13 @@ export function createHost(parts: HostParts): Host {
   };
 
   const receiveHello = (page: ConnectedPage, hello: Extract<ToHost, { type: "hello" }>): void => {
-    const isOtherBuild = hello.protocol !== protocolVersion;
+    const isOtherBuild = hello.protocol !== buildId;
     // Whichever was loaded later has the build that is served now.
     if (isOtherBuild && hello.loadedAtMs > parts.loadedAtMs) {
       yieldToBuild(hello.protocol);
       return;
     }
-    page.port.post({ type: "welcome", protocol: protocolVersion, epoch });
+    page.port.post({ type: "welcome", protocol: buildId, epoch });
     if (isOtherBuild) {
       removePage(page);
       return;
@@ -226,7 +220,7 @@ export function createHost(parts: HostParts): Host {
   };
 
   const receive = (page: ConnectedPage, message: unknown): void => {
-    const parsed = parseToHost(message, protocolVersion, parts.texts());
+    const parsed = parseToHost(message, buildId, parts.texts());
     if (parsed === undefined) return;
     switch (parsed.type) {
       case "hello":

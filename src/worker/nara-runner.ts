@@ -14,6 +14,7 @@ import type { Identity } from "../nara/identity/identity.ts";
 import { isGeneratedName } from "../nara/identity/names.ts";
 import { inviterIn } from "../nara/services/friends/invitation.ts";
 import type { NaraViewDelta } from "../nara/view/view-parts.ts";
+import { parseBlockedReason } from "../shared/operator.ts";
 import type { RecoveryCookie, RestoreError } from "./devices/recovery-cookie.ts";
 import { exportEvents, importEvents } from "./event-files.ts";
 import { type HostedNara, howToApply, type NaraMaker, startSettings } from "./hosted-nara.ts";
@@ -324,8 +325,16 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
   const erase = async (): Promise<Outcome<void>> => {
     const [old, stopsBefore] = [phase, stops];
     if (old.is !== "running") return refuse(whyNoNara(old, texts()));
-    if (old.villageVisit !== undefined || old.nara.serverState() === "disconnected")
-      return refuse(texts().host.eraseOffline);
+    if (old.villageVisit !== undefined || old.nara.serverState() === "disconnected") {
+      const { plaza } = old.nara.view();
+      const block = plaza.state === "offline" ? parseBlockedReason(plaza.reason) : undefined;
+      if (block === undefined) return refuse(texts().host.eraseOffline);
+      const { contact } = block;
+      return refuse(
+        texts().host.eraseBlocked +
+          (contact === undefined ? "" : ` ${texts().host.operatorContact} ${contact}`),
+      );
+    }
     if (old.nara.serverState() === "unsupported") return signOut(true);
     old.stopWatching();
     phase = { is: "stopped" };

@@ -47,10 +47,10 @@ export { postcardLimit } from "../nara/services/postcards/postcard-text.ts";
 export { maxNoteBytes as longestNoteBytes } from "../nara/services/stash/note-size.ts";
 export { keepsSocial, remembersPostcards } from "../nara/trust/personality-filter.ts";
 export { viewPartOf, withDelta } from "../nara/view/view-parts.ts";
+export { buildId, hostIsEnding } from "./build-id.ts";
 export type * from "./commands.ts";
 export type { MemoryChoice } from "./memory-choice.ts";
 export type { KeptPostcard } from "./outbox.ts";
-export { hostIsEnding, protocolVersion } from "./protocol-version.ts";
 export type { SettingChange, Settings } from "./settings.ts";
 export type { StorageState } from "./storage.ts";
 

@@ -13,8 +13,8 @@ import {
 } from "workbox-precaching";
 import { viewAt } from "../shared/addresses.ts";
 import type { ToServiceWorker } from "./app-updates.ts";
+import { buildId } from "./build-id.ts";
 import { rescueLegacyPages } from "./legacy-pages.ts";
-import { protocolVersion } from "./protocol-version.ts";
 import { showNotifications } from "./show-notifications.ts";
 
 declare const self: ServiceWorkerGlobalScope & {
@@ -86,7 +86,7 @@ const readLastUpdate = async (): Promise<LastUpdate | undefined> =>
 async function install(): Promise<void> {
   const last = await readLastUpdate();
   // The page retries a failed install, so a rollback is only delayed.
-  if (last?.from === protocolVersion && Math.abs(Date.now() - last.atMs) < holdDownMs)
+  if (last?.from === buildId && Math.abs(Date.now() - last.atMs) < holdDownMs)
     throw new Error("This build was replaced a moment ago.");
   await self.skipWaiting();
   // If a page requests a file while the previous service worker stops, Chromium restarts that one and
@@ -98,8 +98,8 @@ async function activate(): Promise<void> {
   // Pages reload when their controller changes.
   await self.clients.claim();
   const from = (await readLastUpdate())?.to;
-  if (from === protocolVersion) return;
-  const update: LastUpdate = { from, to: protocolVersion, atMs: Date.now() };
+  if (from === buildId) return;
+  const update: LastUpdate = { from, to: buildId, atMs: Date.now() };
   await (await caches.open(lastUpdateKey)).put(lastUpdateKey, new Response(JSON.stringify(update)));
 }
 

@@ -39,6 +39,7 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     { rawQuery }: Target,
     sender: string,
     payer: Caller,
+    isReplay = false,
   ): Promise<MeshResponse> => {
     const credit = { workMs: 0 };
     if (typeof cost === "function") {
@@ -51,7 +52,7 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     try {
       return await measure(() => {
         const body = maxBodyBytes > 0 ? fromUtf8(request.body) : "";
-        return answer({ ...request, rawQuery, body, sender, payer, measure });
+        return answer({ ...request, rawQuery, body, sender, isReplay, payer, measure });
       });
     } catch {
       return textAnswer(500, "Internal Server Error");
@@ -115,7 +116,8 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     }
     // Somebody else may have sent the same headers again, so the sender only pays for the first
     // use.
-    const payer = { name: use === "first" ? sender : "", source };
+    const isReplay = use !== "first";
+    const payer = { name: isReplay ? "" : sender, source };
     if (readsList(endpoint)) await request.waitForReadPermit?.();
     // Otherwise all answers would be made in one turn of the event loop, and block everything else.
     await clock.yieldToEventLoop();
@@ -123,7 +125,7 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     if (refusal !== undefined) return refusal;
     const answer = isTooLarge(endpoint, body)
       ? bodyTooLarge()
-      : await runEndpoint(endpoint, request, target, sender, payer);
+      : await runEndpoint(endpoint, request, target, sender, payer, isReplay);
     const signed = workBudget.measure(payer, () =>
       signResponse({ name: me.name, keyPair }, clock.nowNs(), answer.body),
     );

@@ -161,7 +161,7 @@ export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Upli
         if (isFromErased(topic, senders)) {
           // The usual line would write the erased name into the log.
           metrics.refuse("a message of an erased nara");
-          warn("plaza", "refused a message of an erased nara");
+          warn("plaza", `refused a message of an erased nara from ${source.network}`);
           return undefined;
         }
         if (senders.length > 1 && payload.length <= maxIntroductionBytes) client.senders = senders;

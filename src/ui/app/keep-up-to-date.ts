@@ -2,7 +2,7 @@
 import { createEffect, createMemo } from "solid-js";
 import { collectMemories, followUpdates, onBeforeUpdate } from "../../worker/app-updates.ts";
 import type { PageContext } from "../base/page-context.ts";
-import { createPageValues } from "../base/page-values.ts";
+import { createSessionValues } from "../base/page-values.ts";
 
 export function keepUpToDate(page: PageContext): void {
   const { client, startQueue } = page;
@@ -32,11 +32,7 @@ export function keepUpToDate(page: PageContext): void {
 function preserveDrafts({ client, ...page }: PageContext): void {
   const [note, setNote] = page.noteDraft;
   const [postcard, setPostcard] = page.postcardDraft;
-  const tabValues = createPageValues({
-    get localStorage() {
-      return sessionStorage;
-    },
-  });
+  const tabValues = createSessionValues();
   const keyOf = (name: string): string => `draft:${client.view.me.id}:${name}`;
   const save = (name: string, text: string): boolean => tabValues.write(keyOf(name), text);
   const read = (name: string): string | undefined => tabValues.read(keyOf(name));

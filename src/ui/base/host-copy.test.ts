@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { protocolVersion, type ToPage } from "../../worker/protocol.ts";
+import { buildId, type ToPage } from "../../worker/protocol.ts";
 import { sampleSettings, sampleView } from "../testing/sample-view.ts";
 import { applyMessage, emptyCopy, type HostCopy } from "./host-copy.ts";
 
@@ -25,7 +25,7 @@ const after = (...messages: readonly ToPage[]): HostCopy => {
   }
   return known;
 };
-const welcome: ToPage = { type: "welcome", protocol: protocolVersion, epoch: "a" };
+const welcome: ToPage = { type: "welcome", protocol: buildId, epoch: "a" };
 const delta = (seq: number, epoch = "a"): ToPage => ({
   type: "delta",
   epoch,

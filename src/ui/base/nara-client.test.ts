@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { client as clientTexts } from "../../locales/en/common.ts";
 import type { NeighbourView } from "../../nara/view/view.ts";
-import { protocolVersion, type ToHost, type ToPage } from "../../worker/protocol.ts";
+import { buildId, type ToHost, type ToPage } from "../../worker/protocol.ts";
 import { runningState } from "../testing/fake-host.ts";
 import { openBrowser } from "../testing/memory-page-values.ts";
 import { sampleNeighbour } from "../testing/sample-view.ts";
@@ -48,7 +48,7 @@ test("a page says hello once, and shows what the host sends", () => {
   const client = createNaraClient(host, clientTexts);
   expect(host.heard.hellos).toBe(1);
   expect(client.host().status).toBe("starting");
-  host.say({ type: "welcome", protocol: protocolVersion, epoch: "a" });
+  host.say({ type: "welcome", protocol: buildId, epoch: "a" });
   host.say(alive("a"));
   expect(client.host().status).toBe("running");
   expect(client.view.neighbours).toHaveLength(3);
@@ -98,7 +98,7 @@ test("the page stays as it is while another host starts the nara again", () => {
   const host = createQuietHost();
   const client = createNaraClient(host, clientTexts);
   host.say(alive("a"));
-  host.say({ type: "welcome", protocol: protocolVersion, epoch: "b" });
+  host.say({ type: "welcome", protocol: buildId, epoch: "b" });
   host.say({ type: "state", epoch: "b", seq: 0, state: { status: "starting" } });
   expect(client.host().status).toBe("running");
   host.say({ type: "state", epoch: "b", seq: 1, state: runningState(1, now) });
@@ -160,7 +160,7 @@ test("neighbours are shown with the looks that this browser knows", () => {
 test("a part of a service that is a list without ids can become shorter", () => {
   const host = createQuietHost();
   const client = createNaraClient(host, clientTexts);
-  host.say({ type: "welcome", protocol: protocolVersion, epoch: "a" });
+  host.say({ type: "welcome", protocol: buildId, epoch: "a" });
   host.say(alive("a"));
   [["ana", "bob"], ["bob"]].forEach((guests, at) => {
     const delta: object = { guests };

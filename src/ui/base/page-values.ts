@@ -63,3 +63,11 @@ export function parseJson(text: string | undefined): unknown {
     return undefined;
   }
 }
+
+/** Values that end with the tab. */
+export const createSessionValues = () =>
+  createPageValues({
+    get localStorage() {
+      return sessionStorage;
+    },
+  });

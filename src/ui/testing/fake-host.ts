@@ -4,10 +4,10 @@ import type { PlazaView } from "../../nara/view/view.ts";
 import type { NaraViewDelta } from "../../nara/view/view-parts.ts";
 import type { CommandHandlers } from "../../worker/command-handlers.ts";
 import {
+  buildId,
   type CommandCall,
   type CommandResults,
   type HostState,
-  protocolVersion,
   type ToPage,
   withDelta,
 } from "../../worker/protocol.ts";
@@ -117,7 +117,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
     onTrouble: () => undefined,
     hello() {
       queueMicrotask(() => {
-        send({ type: "welcome", protocol: protocolVersion, epoch: "fake" });
+        send({ type: "welcome", protocol: buildId, epoch: "fake" });
         snapshot();
       });
     },

@@ -3,6 +3,7 @@ import { createSystemRandom } from "../../adapters/random.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
 import { wrapSoul } from "../../nara/identity/wrapped-soul.ts";
 import type { SyncState } from "../../nara/services/user-data/sync.ts";
+import { blockedReason } from "../../shared/operator.ts";
 import {
   accepted,
   ask,
@@ -141,6 +142,18 @@ test.each([
   });
   expect(host.naras.running().map(({ identity }) => identity.id)).toEqual([alice.id]);
   expect([browser.cookie, host.values.stored.has("soul")]).toEqual([aliceKey, true]);
+});
+
+test("a blocked user who wants to erase their nara is told whom to ask", async () => {
+  const { host, page } = await open({ cookie: aliceKey });
+  const nara = host.naras.first();
+  nara.server.state = "disconnected";
+  const reason = blockedReason("help@example.org");
+  const plaza = { address: "", reason, sinceMs: 0, nextTryAtMs: 0 };
+  nara.change({ plaza: { ...plaza, state: "offline" } });
+  expect(await ask(host, page, "erase", {})).toMatchObject({
+    refusal: expect.stringMatching(/blocked you.* help@example.org$/),
+  });
 });
 
 test("without a server, erasing clears the device", async () => {

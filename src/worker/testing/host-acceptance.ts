@@ -1,12 +1,12 @@
 /** Tests that every host must pass: its side of the page protocol. */
 import { describe, expect, test } from "vitest";
 import type { TimelineEntry } from "../../nara/view/view.ts";
-import { protocolVersion, type ToPage } from "../protocol.ts";
+import { buildId, type ToPage } from "../protocol.ts";
 import { hello, type TestHost, type TestPage } from "./test-host.ts";
 
 const helloOfLaterPage = {
   type: "hello",
-  protocol: protocolVersion + 1,
+  protocol: buildId + 1,
   loadedAtMs: hello.loadedAtMs + 60_000,
 };
 
@@ -25,7 +25,7 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
     test("a page that says hello gets a welcome, the state, and then the running nara", async () => {
       const host = createTestHost();
       const page = await settled(host);
-      expect(page.received[0]).toMatchObject({ type: "welcome", protocol: protocolVersion });
+      expect(page.received[0]).toMatchObject({ type: "welcome", protocol: buildId });
       expect(page.received[1]).toMatchObject({ type: "state", state: { status: "starting" } });
       expect(page.received.at(-1)).toMatchObject({ type: "state", state: { status: "running" } });
       expect(new Set(page.received.map(epochOf)).size).toBe(1);
@@ -104,7 +104,7 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
       async (time) => {
         const host = createTestHost();
         const page = await settled(host, { ...helloOfLaterPage, loadedAtMs: undefined, ...time });
-        expect(page.received).toMatchObject([{ type: "welcome", protocol: protocolVersion }]);
+        expect(page.received).toMatchObject([{ type: "welcome", protocol: buildId }]);
         expect(host.closed()).toBe(0);
       },
     );
@@ -187,7 +187,7 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
         expect(newer.received).toMatchObject([{ type: "welcome", protocol: 0 }]);
         expect(old.received.at(-1)).toMatchObject({
           type: "welcome",
-          protocol: protocolVersion + 1,
+          protocol: buildId + 1,
         });
         expect(host.naras.running()).toEqual([]);
         expect(host.naras.first().calls).toContain("stop");

@@ -6,7 +6,7 @@ import { noRecoveryCookie, type RecoveryCookie } from "../devices/recovery-cooki
 import { createHost, type Host } from "../host.ts";
 import { createHostLanguage } from "../host-language.ts";
 import type { Locks } from "../locks.ts";
-import { type HostState, protocolVersion, type ToLink, type ToPage } from "../protocol.ts";
+import { buildId, type HostState, type ToLink, type ToPage } from "../protocol.ts";
 import { createSoulStore } from "../soul-store.ts";
 import { createHostStorage } from "../storage.ts";
 import { ownWorker } from "../worker-names.ts";
@@ -118,7 +118,7 @@ export const isForPage = (message: ToLink): message is ToPage =>
 
 export const hello = {
   type: "hello",
-  protocol: protocolVersion,
+  protocol: buildId,
   loadedAtMs: 1000,
   pageLock: "",
   outlivesPages: false,

@@ -47,7 +47,9 @@ export interface EndpointRequest extends Pick<MeshRequest, "method" | "headers">
   readonly body: string;
   /** The verified name of the sender; "" if the endpoint needs none. */
   readonly sender: string;
-  /** Who pays for the answer. It has the name of the sender, unless the signature was used before. */
+  /** The signature may have been used before, so somebody other than the sender may have sent the request. */
+  readonly isReplay: boolean;
+  /** Who pays for the answer. It has the name of the sender, unless the request is a replay. */
   readonly payer: Caller;
   /** Runs a later part of the answer, and counts its time. The first part is always measured. */
   measure<Result>(work: () => Result): Result;
@@ -128,9 +130,9 @@ export interface EndpointParts extends Pick<Ports, "sharing"> {
    * sender. Undefined if this nara carries no postcards at the moment.
    *
    * @param sender the nara that has sent the postcard
-   * @param payerName the name of {@link EndpointRequest.payer}
+   * @param isReplay see {@link EndpointRequest.isReplay}
    */
   readonly carryPostcard?:
-    | ((postcard: Postcard, sender: string, payerName: string) => Promise<Outcome<void>>)
+    | ((postcard: Postcard, sender: string, isReplay: boolean) => Promise<Outcome<void>>)
     | undefined;
 }

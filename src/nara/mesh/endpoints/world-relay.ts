@@ -19,7 +19,7 @@ export const worldRelayEndpoint = (
   onlyReads: false,
   maxBodyBytes: maxFrameBytes,
   cost: costOfReadingAndSending,
-  async answer({ method, body, sender, payer }) {
+  async answer({ method, body, sender, isReplay, payer }) {
     if (method !== "POST") return methodNotAllowed();
     const read = decodeGoStream(postcard, body);
     if (!read.ok) return textAnswer(400, "Invalid JSON");
@@ -29,7 +29,7 @@ export const worldRelayEndpoint = (
     parts.workBudget.spend(payer, costOfAdding(signers.length, 0));
     // A nara that has just started does not know all signers. A Go nara would drop the postcard.
     await lookUpKeys(parts, [...signers, read.value.originator]);
-    const carried = await parts.carryPostcard(read.value, sender, payer.name);
+    const carried = await parts.carryPostcard(read.value, sender, isReplay);
     return carried.ok ? successAnswer(parts.me.name, true) : textAnswer(400, carried.refusal);
   },
 });

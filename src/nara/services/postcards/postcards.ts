@@ -183,11 +183,12 @@ export function createPostcards(parts: PostcardsParts) {
     const isWithinRate = createRateLimit(clock, maxSenders);
     const isWithinGroupRate = createRateLimit(clock, trustTiers.length);
 
-    const hasRoomFor = (card: Postcard, sender: string, payerName: string): boolean => {
+    const hasRoomFor = (card: Postcard, sender: string, isReplay: boolean): boolean => {
       // Nothing is verified yet, so the first carrier may have invented the postcard.
       const firstSigner = hopsOf(card)[0]?.nara ?? sender;
       const group = lowestTier(nara.trust.tierOf, [card.originator, firstSigner, sender]);
       // A sender has a limit for each group, so that free keys cannot use up that of an honest carrier.
+      const payerName = isReplay ? "" : sender;
       if (!isWithinRate(`${group} ${payerName}`, maxPostcardsOfSenderPerMinute)) return false;
       return (
         card.originator === me || isWithinGroupRate(group, maxPostcardsOfGroupPerMinute[group])
@@ -198,16 +199,16 @@ export function createPostcards(parts: PostcardsParts) {
      * Receives a postcard from a peer (`EndpointParts.carryPostcard`).
      *
      * @param sender the nara that has sent the postcard
-     * @param payerName the nara whose limit of postcards in a minute applies: the sender, or "" if
-     * somebody else may have sent the sender's signed headers again
+     * @param isReplay somebody else may have sent the sender's signed headers again, so the postcard
+     * neither counts against the sender's limit nor is attributed to it
      */
     const carry = async (
       card: Postcard,
       sender: string,
-      payerName: string,
+      isReplay: boolean,
     ): Promise<Outcome<void>> => {
-      if (!hasRoomFor(card, sender, payerName)) return refuse("too many postcards at once");
-      const from = await findAccountable(card, payerName === sender ? sender : undefined, {
+      if (!hasRoomFor(card, sender, isReplay)) return refuse("too many postcards at once");
+      const from = await findAccountable(card, isReplay ? undefined : sender, {
         verify: parts.verify,
         keyOf: nara.keyring.keyOf,
         mayBeGoNara: (name) => mayBeGoNara(nara, name),

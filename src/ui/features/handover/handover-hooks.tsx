@@ -1,4 +1,5 @@
 /** The part of a change of domain that every page has. It loads the rest (handover.tsx) on demand. */
+
 import { createSignal, type JSX, Show } from "solid-js";
 import type { Language } from "../../../locales/languages.ts";
 import {
@@ -11,14 +12,9 @@ import { keepTrying } from "../../../shared/keep-trying.ts";
 import { fetchText } from "../../../worker/devices/fetch-text.ts";
 import { hasServer } from "../../../worker/static-host.ts";
 import { usePage } from "../../base/page-context.ts";
+import { createSessionValues } from "../../base/page-values.ts";
 import { loadOnDemand } from "../../components/on-demand.ts";
-import {
-  conflictValue,
-  createSessionValues,
-  noticeValue,
-  readDomainChange,
-  stayValue,
-} from "./handover-state.ts";
+import { conflictValue, noticeValue, readDomainChange, stayValue } from "./handover-state.ts";
 
 /**
  * Checks now, and whenever the page becomes visible, because apps and tabs are often only resumed.

@@ -4,7 +4,6 @@ import {
   domainChangeMeta,
   parseDomainChange,
 } from "../../../shared/domain-change.ts";
-import { createPageValues } from "../../base/page-values.ts";
 
 /** Page value at the current origin: the id of the nara that has arrived beside another one. */
 export const conflictValue = "handover-conflict";
@@ -12,14 +11,6 @@ export const conflictValue = "handover-conflict";
 export const noticeValue = "handover-notice";
 /** Session value at a retired origin: the user continues here in this tab. */
 export const stayValue = "handover-postponed";
-
-/** Values that end with the tab. */
-export const createSessionValues = () =>
-  createPageValues({
-    get localStorage() {
-      return sessionStorage;
-    },
-  });
 
 /** What the server has written into this page. A page from the service worker's cache has nothing. */
 export const readDomainChange = (): DomainChange | undefined =>

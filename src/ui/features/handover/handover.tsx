@@ -3,6 +3,7 @@
  * (src/worker/handover/handover.ts), and what follows at the current origin. This file and its texts are
  * loaded on demand.
  */
+
 import { For, type JSX } from "solid-js";
 import { render } from "solid-js/web";
 import { handover as en } from "../../../locales/en/handover.ts";
@@ -14,17 +15,11 @@ import { type HandoverStep, runHandoverStep } from "../../../worker/handover/run
 import { isIosApp } from "../../base/installer.ts";
 import { unsubscribeBrowser } from "../../base/notifications.ts";
 import { type PageFlag, usePage } from "../../base/page-context.ts";
-import { createPageValues, type PageValues } from "../../base/page-values.ts";
+import { createPageValues, createSessionValues, type PageValues } from "../../base/page-values.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
 import { fetchReplacedNaras } from "../settings/fetch-replaced-naras.ts";
-import {
-  conflictValue,
-  createSessionValues,
-  noticeValue,
-  readDomainChange,
-  stayValue,
-} from "./handover-state.ts";
+import { conflictValue, noticeValue, readDomainChange, stayValue } from "./handover-state.ts";
 
 const textsIn = { en, es } satisfies Record<Language, typeof en>;
 const secretValue = "handover-secret";
