@@ -68,7 +68,7 @@ export interface Welcome {
   readonly village: number;
   /** The residents of that village. Older relays name none. */
   readonly guides: readonly Guide[];
-  /** The ephemeral X25519 key for the server API (api-channel.ts). Older relays have no API. */
+  /** The ephemeral X25519 key for the server API (relay-requests.ts). Older relays have no API. */
   readonly sessionKey?: Uint8Array | undefined;
 }
 

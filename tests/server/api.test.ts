@@ -7,7 +7,7 @@ import { deriveClientCipher } from "../../src/adapters/mesh/tunnel-api.ts";
 import { accept, refuse } from "../../src/nara/base/outcome.ts";
 import { apiLimits } from "../../src/nara/base/server-api.ts";
 import { createFolderStore } from "../../src/server/store/folder-store.ts";
-import { apiRequestHead, mailNotificationHead } from "../../src/tunnel/api-channel.ts";
+import { apiRequestHead, mailNotificationHead } from "../../src/tunnel/relay-requests.ts";
 import {
   allowSenders,
   append,

@@ -1,9 +1,9 @@
 /** The transports that the relay gives to naras pass the tests for all mesh transports. */
 import { join } from "node:path";
-import { meshAcceptance } from "../../src/adapters/mesh/mesh-acceptance.ts";
 import { noMesh } from "../../src/adapters/no-mesh.ts";
 import { desertedPort } from "../../src/adapters/plaza/test-broker.ts";
 import type { MeshTransport } from "../../src/nara/base/mesh-transport.ts";
+import { meshAcceptance } from "../../src/nara/testing/mesh-acceptance.ts";
 import { parseOptions } from "../../src/server/options/options.ts";
 import { createNodeHost } from "../../src/server/residents/node-host.ts";
 import { createResidentNara } from "../../src/server/residents/resident-nara.ts";

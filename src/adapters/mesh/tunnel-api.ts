@@ -17,7 +17,7 @@ import {
   createApiCipher,
   focusStatus,
   maxApiBodyBytes,
-} from "../../tunnel/api-channel.ts";
+} from "../../tunnel/relay-requests.ts";
 import { type Streams, streamLimits } from "../../tunnel/streams.ts";
 import { sendWholeRequest, type WholeResponse } from "../../tunnel/whole-bodies.ts";
 

@@ -9,9 +9,6 @@ import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
 import type { ServerApi } from "../../nara/base/server-api.ts";
 import { createServing } from "../../nara/mesh/serving.ts";
-import { isMailNotification } from "../../tunnel/api-channel.ts";
-import { directoryTarget, ownersTarget } from "../../tunnel/directory.ts";
-import type { VillageWish } from "../../tunnel/handshake.ts";
 import {
   answerChallenge,
   displacedReason,
@@ -21,8 +18,10 @@ import {
   readWelcome,
   type TunnelIdentity,
   tunnelProtocol,
+  type VillageWish,
   type Welcome,
 } from "../../tunnel/handshake.ts";
+import { directoryTarget, isMailNotification, ownersTarget } from "../../tunnel/relay-requests.ts";
 import { createStreams, type Streams } from "../../tunnel/streams.ts";
 import { serveWholeRequest, type WholeResponse } from "../../tunnel/whole-bodies.ts";
 import { createTunnelApi } from "./tunnel-api.ts";

@@ -8,7 +8,6 @@ import type {
 } from "../../nara/base/mesh-transport.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { maxDirectoryBytes, readDirectory, relayAuthority } from "../../tunnel/directory.ts";
 import {
   type CancelReason,
   fromFieldText,
@@ -16,7 +15,12 @@ import {
   type RequestHead,
   toFieldText,
 } from "../../tunnel/frames.ts";
-import { keptChauPath } from "../../tunnel/kept-chau.ts";
+import {
+  keptChauPath,
+  maxDirectoryBytes,
+  readDirectory,
+  relayAuthority,
+} from "../../tunnel/relay-requests.ts";
 import type { Exchange, ExchangeListener, Streams } from "../../tunnel/streams.ts";
 import {
   createRequestMemory,

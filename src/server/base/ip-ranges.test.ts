@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { readEgressList } from "../relay/egress-list.ts";
-import { readIpv4Prefix } from "../relay/slots.ts";
+import { readIpv4Prefix } from "../relay/addresses.ts";
+import { readEgressList } from "../relay/egress-policy.ts";
 import { parseAuthority } from "./authority.ts";
 import { ipRangesOf, isInRanges, isPublic } from "./ip-ranges.ts";
 

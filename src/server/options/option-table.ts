@@ -16,8 +16,8 @@ import { ipRangesOf, loopbackRanges, privateRanges } from "../base/ip-ranges.ts"
 import { limits } from "../base/limits.ts";
 import { logFormats } from "../base/log.ts";
 import { parseNatsUrl } from "../cluster/nats-credentials.ts";
-import { readEgressList } from "../relay/egress-list.ts";
-import { readIpv4Prefix } from "../relay/slots.ts";
+import { readIpv4Prefix } from "../relay/addresses.ts";
+import { readEgressList } from "../relay/egress-policy.ts";
 
 export interface OptionRow {
   /** What follows the option in `--help`. Undefined for a switch without a value. */

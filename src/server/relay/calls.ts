@@ -2,17 +2,30 @@
  * A call is one HTTP request on the mesh. Its body is read completely before it is forwarded. Its answer
  * comes in pieces, and only as fast as the caller reads. A call counts as memory of the caller's source.
  */
+
+import { maxBatchBytes } from "../../nara/base/limits.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import {
   type CancelReason,
+  decodeFrame,
+  encodeFrame,
+  type HeadFields,
   maxBodyChunkBytes,
   type RequestHead,
   type ResponseHead,
+  type TunnelFrame,
 } from "../../tunnel/frames.ts";
-import type { Exchange, ExchangeListener, Streams } from "../../tunnel/streams.ts";
+import {
+  type Exchange,
+  type ExchangeListener,
+  type Streams,
+  streamLimits,
+} from "../../tunnel/streams.ts";
 import type { WholeResponse } from "../../tunnel/whole-bodies.ts";
+import { authorityOfMeshIp } from "../base/authority.ts";
 import { limits } from "../base/limits.ts";
+import type { Bus } from "../cluster/bus.ts";
 import type { MemoryHold, Source } from "../entry/source.ts";
 
 /**
@@ -180,4 +193,111 @@ export function serveCall(
     onDrain: () => wake(),
     onCancel,
   };
+}
+
+/** The headers that pass through the relay, in both directions (docs/reference/tunnel.md §3). */
+const forwardedNames = new Set([
+  "content-type",
+  "content-length",
+  "accept",
+  "user-agent",
+  "location",
+  "retry-after",
+  "cache-control",
+  "date",
+]);
+const isForwarded = (name: string): boolean =>
+  forwardedNames.has(name) || name.startsWith("x-nara-");
+
+export const forwardedFields = (fields: HeadFields): HeadFields =>
+  fields.filter(([name]) => isForwarded(name));
+
+/**
+ * The headers that are sent to other servers: only those that naras send each other. Attackers
+ * cannot send any other header. The relay adds the length itself.
+ */
+export const requestFields = (fields: HeadFields): HeadFields =>
+  fields.filter(([name]) => name === "content-type" || name.startsWith("x-nara-"));
+
+/** @param raw names and values alternately, as Node provides them. */
+export function fieldsFromRaw(raw: readonly string[]): HeadFields {
+  const fields: [string, string][] = [];
+  for (let at = 0; at + 1 < raw.length; at += 2) {
+    fields.push([(raw[at] ?? "").toLowerCase(), raw[at + 1] ?? ""]);
+  }
+  return forwardedFields(fields);
+}
+
+/** How often a header occurs, in any case. */
+export const occurrences = (raw: readonly string[], name: string): number =>
+  raw.filter((word, at) => at % 2 === 0 && word.toLowerCase() === name).length;
+
+/**
+ * The body length in `content-length`. Undefined without this header, NaN when it is not a number.
+ */
+export function promisedLength(fields: HeadFields): number | undefined {
+  const value = fields.find(([name]) => name === "content-length")?.[1];
+  if (value === undefined) return undefined;
+  return /^\d{1,15}$/.test(value) ? Number(value) : Number.NaN;
+}
+
+/**
+ * The relay of a nara subscribes to its address on the bus, so nobody needs a list of where the naras are.
+ * Only naras of the same village can call a nara.
+ */
+export interface BusAddress {
+  readonly village: number;
+  readonly meshIp: string;
+}
+
+/**
+ * Lets other relays call the nara with this address.
+ *
+ * @param source of the nara. Its answers count as its memory until they are complete
+ */
+export const serveOnBus = (bus: Bus, address: BusAddress, source: Source, call: Call) =>
+  bus.subscribe(subjectOf(address), async (message) => {
+    const request = unpack(message);
+    if (request?.frame.type !== "request") return undefined;
+    const hold = source.hold();
+    const answer = await readWhole(
+      await call(request.frame.head, request.body),
+      maxBatchBytes,
+      hold,
+    );
+    hold(0);
+    return answer.ok
+      ? pack({ type: "response", stream: 1, head: answer.value.head }, answer.value.body)
+      : pack({ type: "cancel", stream: 1, reason: answer.refusal });
+  });
+
+/** Undefined if no relay has this address, or the bus is lost. */
+export async function callOnBus(
+  bus: Bus,
+  address: BusAddress,
+  ...[head, body]: Parameters<Call>
+): Promise<CallResult | undefined> {
+  const request = pack({ type: "request", stream: 1, head }, body);
+  const reply = await bus.request(subjectOf(address), request, streamLimits.exchangeTimeoutMs);
+  if (!reply.ok) return reply.refusal === "no answer" ? refuse("deadline") : undefined;
+  const { frame, body: answered = body } = unpack(reply.value) ?? {};
+  if (frame?.type === "response") return accept(answerOf({ head: frame.head, body: answered }));
+  return refuse(frame?.type === "cancel" ? frame.reason : "failed");
+}
+
+const subjectOf = ({ village, meshIp }: BusAddress): string =>
+  `nara in ${village} at ${authorityOfMeshIp(meshIp)?.text}`;
+
+function pack(frame: TunnelFrame, body: Uint8Array = new Uint8Array()): Uint8Array {
+  const encoded = encodeFrame(frame) ?? new Uint8Array();
+  const length = Buffer.alloc(4);
+  length.writeUInt32BE(encoded.length);
+  return Buffer.concat([length, encoded, body]);
+}
+
+function unpack(message: Uint8Array): { frame: TunnelFrame; body: Uint8Array } | undefined {
+  if (message.length < 4) return undefined;
+  const bodyAt = 4 + new DataView(message.buffer, message.byteOffset).getUint32(0);
+  const frame = decodeFrame(message.subarray(4, bodyAt));
+  return frame.ok ? { frame: frame.value, body: message.subarray(bodyAt) } : undefined;
 }

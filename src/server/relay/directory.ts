@@ -3,8 +3,8 @@
 import type { Guide, MeshHint } from "../../nara/base/mesh-transport.ts";
 import type { Random } from "../../nara/base/ports.ts";
 import { shuffled } from "../../nara/base/shuffled.ts";
-import { maxListedNaras } from "../../tunnel/directory.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
+import { maxListedNaras } from "../../tunnel/relay-requests.ts";
 import type { Homes } from "../plaza/homes.ts";
 import { insideDomain } from "./addresses.ts";
 import type { Announcements } from "./announcements.ts";

@@ -1,12 +1,10 @@
 /**
- * Sends requests of naras here to naras elsewhere, over plain HTTP. These rules keep everybody from using
- * the relay to reach other servers (docs/reference/server.md, Which addresses naras may call):
- *
- * 1. The request must be one that naras send each other (src/nara/mesh/wire/requests.ts).
- * 2. The target must be in a verified hey_there or on the operator's list.
- * 3. Its IP address must be in the open internet or on the operator's list.
- * 4. The announced nara must answer `/ping` at that address. The relay asks this itself first.
+ * The HTTP requests that the server sends for naras: to naras elsewhere, and to push services. Naras choose
+ * the targets, so each one is checked against server-side request forgery (egress-policy.ts).
  */
+
+import { request } from "node:http";
+import { request as requestOverTls } from "node:https";
 import { isIP } from "node:net";
 import { LRUCache } from "lru-cache";
 import { maxBatchBytes } from "../../nara/base/limits.ts";
@@ -18,9 +16,11 @@ import { isValidPeerName } from "../../nara/identity/names.ts";
 import { pingAnswer } from "../../nara/mesh/endpoints/ping.ts";
 import { jsonUtf8 } from "../../nara/mesh/wire/answers.ts";
 import { isMeshRequest } from "../../nara/mesh/wire/requests.ts";
-import type { CancelReason, RequestHead } from "../../tunnel/frames.ts";
+import { createByteQueue } from "../../tunnel/byte-queue.ts";
+import { type CancelReason, faultOfHead, type RequestHead } from "../../tunnel/frames.ts";
 import { streamLimits } from "../../tunnel/streams.ts";
 import type { WholeResponse } from "../../tunnel/whole-bodies.ts";
+import type { PushEgress } from "../api/web-push-client.ts";
 import { type Authority, parseAuthority } from "../base/authority.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
@@ -28,13 +28,21 @@ import type { Source } from "../entry/source.ts";
 import type { Sources } from "../entry/sources.ts";
 import type { NaraKey } from "../plaza/introductions.ts";
 import type { Announcements } from "./announcements.ts";
-import { answerOf, type CallResult } from "./calls.ts";
-import type { EgressHint } from "./egress-hint.ts";
-import { type EgressList, isOnList } from "./egress-list.ts";
-import { promisedLength } from "./fields.ts";
-import { requestOverHttp } from "./http-client.ts";
-import type { OpenInternet } from "./open-internet.ts";
-import { resolveHost } from "./resolve.ts";
+import {
+  answerOf,
+  type CallResult,
+  fieldsFromRaw,
+  promisedLength,
+  requestFields,
+} from "./calls.ts";
+import {
+  type EgressHint,
+  type EgressList,
+  isOnList,
+  type OpenInternet,
+  type Resolve,
+  resolveHost,
+} from "./egress-policy.ts";
 
 export interface EgressParts extends Pick<ServerContext, "clock" | "metrics"> {
   readonly sources: Sources;
@@ -65,6 +73,15 @@ interface Ping {
 /** A name of 63 letters, a key and an address take 3 KB if every character is escaped. */
 const maxPingAnswerBytes = 4 * 1024;
 
+/**
+ * Sends requests of naras here to naras elsewhere, over plain HTTP. These rules keep everybody from using
+ * the relay to reach other servers (docs/reference/server.md, Which addresses naras may call):
+ *
+ * 1. The request must be one that naras send each other (`isMeshRequest`).
+ * 2. The target must be in a verified hey_there or on the operator's list.
+ * 3. Its IP address must be in the open internet or on the operator's list.
+ * 4. The announced nara must answer `/ping` at that address. The relay asks this itself first.
+ */
 export function createEgress(parts: EgressParts): Egress {
   const { clock, metrics, sources, allowed, announced } = parts;
   const { pingMs, answeredMs, silentMs } = limits.egress;
@@ -190,3 +207,139 @@ function readPing({ head, body }: WholeResponse): PingedNara | undefined {
 
 /** Ports of mail, shells and similar services (RFC 6335 §6). Strangers could announce them. */
 const isSystemPort = (port: number): boolean => port < 1024 && port !== 80 && port !== 443;
+
+export interface PushEgressParts extends Pick<ServerContext, "metrics"> {
+  readonly sources: Sources;
+  readonly allowed: EgressList;
+  readonly openInternet: OpenInternet;
+  readonly resolve: Resolve;
+}
+
+/**
+ * Sends a notification to the push service of a browser. Any nara can name any URL, so it must be HTTPS on
+ * port 443 in the open internet, or else on the operator's list.
+ */
+export function createPushEgress(parts: PushEgressParts): PushEgress {
+  const { metrics, sources, allowed, openInternet, resolve } = parts;
+  const refused = (reason: string, { isTransient = false } = {}) => {
+    metrics.refuse(`push: ${reason}`);
+    return refuse({ reason, isTransient });
+  };
+
+  const send: PushEgress = async ({ endpoint, headers, body }) => {
+    const url = URL.canParse(endpoint) ? new URL(endpoint) : undefined;
+    if (url?.protocol !== "https:" && url?.protocol !== "http:") return refused("no address");
+    const authority = parseAuthority(url.host, url.protocol);
+    if (authority === undefined) return refused("no address");
+    const { host, port, text } = authority;
+    const usesTls = url.protocol === "https:";
+    const addresses =
+      isIP(host) === 0 ? await resolve(host, allowed.authorities.includes(text)) : [host];
+    const [address] = addresses;
+    if (address === undefined) return refused("unknown host", { isTransient: true });
+    const isOpen = await openInternet();
+    const isAllowed = (one: string): boolean =>
+      isOnList(allowed, authority, one) || (usesTls && port === 443 && isOpen(one));
+    if (!addresses.every(isAllowed)) return refused("a forbidden address");
+    const answer = await requestOverHttp(sources, {
+      ...{ authority, address, usesTls, body, caller: sources.residents },
+      ...{ method: "POST", target: url.pathname + url.search, fields: [] },
+      ownHeaders: { ...headers, host: url.host },
+      timeoutMs: limits.push.deadlineMs,
+      maxAnswerBytes: limits.push.answerBytes,
+    });
+    if (!answer.ok) return refused(answer.refusal, { isTransient: true });
+    const { status, fields } = answer.value.head;
+    return accept({ status, retryAfter: new Map(fields).get("retry-after") });
+  };
+
+  let open = 0;
+  return async (request) => {
+    if (open >= limits.push.atOnce) return refused("too many at once", { isTransient: true });
+    open += 1;
+    return send(request).finally(() => {
+      open -= 1;
+    });
+  };
+}
+
+export interface OutgoingRequest extends Pick<RequestHead, "method" | "target" | "fields"> {
+  readonly caller: Source;
+  readonly authority: Authority;
+  /** The IP address that was checked. The name in `authority` is not looked up again. */
+  readonly address: string;
+  readonly localAddress?: string | undefined;
+  /** The certificate must be valid for the name in `authority`. */
+  readonly usesTls?: boolean;
+  /** Headers that the server itself has made. Unlike `fields`, they are not filtered. */
+  readonly ownHeaders?: Readonly<Record<string, string | number>>;
+  readonly body: Uint8Array;
+  readonly timeoutMs: number;
+  readonly maxAnswerBytes: number;
+}
+
+/**
+ * Sends one request to a server that may be hostile, and follows no redirect. The connection counts for the
+ * caller, and the arriving response for the client IP that sends it. Never rejects.
+ */
+const requestOverHttp = (
+  sources: Sources,
+  { caller, authority, address, localAddress, method, body, ...outgoing }: OutgoingRequest,
+): Promise<Outcome<WholeResponse, CancelReason>> =>
+  new Promise((resolve) => {
+    const sent = (outgoing.usesTls ? requestOverTls : request)({
+      // A new connection, because the checked address is valid for this request only.
+      agent: false,
+      host: address,
+      port: authority.port,
+      ...(localAddress !== undefined && { localAddress }),
+      method,
+      path: outgoing.target,
+      headers: {
+        ...Object.fromEntries(requestFields(outgoing.fields)),
+        ...(method !== "GET" && { "content-length": body.length }),
+        host: authority.text,
+        connection: "close",
+        ...outgoing.ownHeaders,
+      },
+    });
+    const received = createByteQueue();
+    const sender = sources.at(address);
+    const hold = sender.hold();
+    let lossReason: CancelReason = "unreachable";
+    const finish = (outcome: Outcome<WholeResponse, CancelReason>): void => {
+      resolve(outcome);
+      clearTimeout(deadline);
+      sent.destroy();
+      hold(0);
+    };
+    const fail = (reason: CancelReason): void => finish(refuse(reason));
+    const deadline = setTimeout(fail, outgoing.timeoutMs, "deadline");
+
+    sent.on("socket", (socket) => {
+      if (sources.admit(socket, { outgoing: { address, caller } }) === undefined)
+        return fail("busy");
+      sources.measureReading(socket, sender);
+      socket.setTimeout(
+        limits.connection.deadlineMs,
+        () => socket.connecting && fail("unreachable"),
+      );
+    });
+    // Requests of naras expect no interim answer. A server could send them without end.
+    sent.on("information", () => fail("failed"));
+    sent.on("error", () => fail(lossReason));
+    sent.on("close", () => lossReason === "unreachable" && fail(lossReason));
+    sent.on("response", (response) => {
+      lossReason = "failed";
+      const head = { status: response.statusCode ?? 0, fields: fieldsFromRaw(response.rawHeaders) };
+      response.on("error", () => fail("failed"));
+      if (faultOfHead(head) !== undefined) return fail("failed");
+      response.on("data", (piece: Buffer) => {
+        received.push(piece);
+        if (received.length() > outgoing.maxAnswerBytes) fail("too large");
+        else if (!sent.destroyed && !hold(received.length())) fail("busy");
+      });
+      response.on("end", () => finish(accept({ head, body: received.take(received.length()) })));
+    });
+    sent.end(body);
+  });

@@ -4,11 +4,17 @@
  * differently.
  */
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
-import { type CancelReason, faultOfHead } from "../../tunnel/frames.ts";
+import {
+  type CancelReason,
+  faultOfHead,
+  type HeadFields,
+  type ResponseHead,
+} from "../../tunnel/frames.ts";
 import { limits } from "../base/limits.ts";
 import type { Metrics } from "../base/metrics.ts";
 import {
   createHttpServer,
+  dataOnlyHeaders,
   type HttpCall,
   holdUntilClosed,
   refuseRequest,
@@ -16,9 +22,15 @@ import {
 import type { RequestRules } from "../entry/request-rules.ts";
 import { overLimit, type Source } from "../entry/source.ts";
 import type { Sources } from "../entry/sources.ts";
-import { answerHeaders, faultOfAnswer } from "./answer-rules.ts";
-import { type Call, type CallAnswer, type CallResult, mayBeginCall } from "./calls.ts";
-import { fieldsFromRaw, occurrences, promisedLength } from "./fields.ts";
+import {
+  type Call,
+  type CallAnswer,
+  type CallResult,
+  fieldsFromRaw,
+  mayBeginCall,
+  occurrences,
+  promisedLength,
+} from "./calls.ts";
 
 export interface IngressParts {
   readonly sources: Sources;
@@ -121,3 +133,44 @@ async function sendBody(
 /** Some Go programs add the mesh's port to an address that has one, and send `Host: 127.0.0.1:7501:7433`. */
 const hostOf = ({ headers: { host = "" } }: IncomingMessage): string =>
   host.replace(/^([^:]+|\[[^\]]+\])(:\d{1,5}):\d{1,5}$/, "$1$2");
+
+/** Used when a nara sends no content type. Otherwise browsers would guess one. */
+const plainText = "text/plain; charset=utf-8";
+/**
+ * The only types that naras and their web APIs send. The whole header must match, because browsers use
+ * the last type of a list.
+ */
+const knownType = /^(application\/json|text\/plain)(; ?charset=utf-8)?$/i;
+
+/**
+ * Why an answer is refused, or undefined. A stranger wrote it, but browsers see it under the operator's host
+ * name. So a browser must not run it, show it as a page, follow its redirect or store it
+ * (docs/reference/server.md, The mesh).
+ */
+function faultOfAnswer({ status, fields }: ResponseHead): string | undefined {
+  // Naras send 200, errors, and 307 from `/peer/query`. Browsers react to the other statuses below
+  // 400.
+  if (status !== 200 && status !== 307 && status < 400)
+    return "an answer with a status that naras do not send";
+  if (Number.isNaN(promisedLength(fields))) return "an answer that is no HTTP";
+  return knownType.test(typeOf(fields))
+    ? undefined
+    : "an answer with a content type that naras do not send";
+}
+
+/**
+ * The headers of an allowed answer. `location` is left out, because it could lead browsers
+ * anywhere.
+ */
+function answerHeaders({ fields }: ResponseHead): Readonly<Record<string, string>> {
+  // If the object began with the spread, adding to it would take ten times as long in Node 20.
+  const headers: Record<string, string> = { "content-type": typeOf(fields), ...dataOnlyHeaders };
+  for (const [name, value] of fields) if (isPassedOn(name)) headers[name] = value;
+  return headers;
+}
+
+const isPassedOn = (name: string): boolean =>
+  name === "content-length" || name === "retry-after" || name.startsWith("x-nara-");
+
+const typeOf = (fields: HeadFields): string =>
+  fields.find(([name]) => name === "content-type")?.[1] ?? plainText;

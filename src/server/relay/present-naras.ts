@@ -1,25 +1,29 @@
 /**
- * The naras that are at this relay now: residents, and visitors with a tunnel. Each has a name of its own, a
- * village, an address, and subscriptions on the bus. If the same nara comes again, here or at another relay, the newer
- * connection stays.
+ * The naras that are at this relay now, residents and visitors with a tunnel, and the routes of their calls.
+ * Each has a name of its own, a village, an address, and subscriptions on the bus. If the same nara connects
+ * again, here or at another relay, the newer connection stays.
  */
 
 import { randomUUID } from "node:crypto";
 import { LRUCache } from "lru-cache";
 import type { MeshHint } from "../../nara/base/mesh-transport.ts";
-import { refuse } from "../../nara/base/outcome.ts";
+import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Clock, ErasedNaras } from "../../nara/base/ports.ts";
 import { waitAtMost } from "../../nara/base/wait-at-most.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { displacedReason } from "../../tunnel/handshake.ts";
+import { sourceHeader } from "../../nara/mesh/wire/source.ts";
+import { fromFieldText, type RequestHead } from "../../tunnel/frames.ts";
+import { displacedReason, firstVillage } from "../../tunnel/handshake.ts";
+import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
+import type { Blocklist } from "../entry/blocklist.ts";
 import { closeCode } from "../entry/connection.ts";
 import type { Source } from "../entry/source.ts";
 import type { NaraKey } from "../plaza/introductions.ts";
 import type { MeshAddresses, TunnelRefusal } from "./addresses.ts";
-import { serveOnBus } from "./bus-calls.ts";
-import type { Call } from "./calls.ts";
+import { type Call, type CallResult, callOnBus, forwardedFields, serveOnBus } from "./calls.ts";
+import type { Egress } from "./egress.ts";
 
 export interface NaraInVillage extends NaraKey {
   readonly village: number;
@@ -163,3 +167,86 @@ export const nameOfAnotherKey = (name: string): TunnelRefusal => [
   closeCode.policy,
   `the name ${name} belongs to another key here`,
 ];
+
+export interface Routes {
+  /** A call that has arrived at the mesh address of this nara. Undefined if no relay has it now. */
+  fromOutside(
+    name: string,
+    source: Source,
+    ...call: Parameters<Call>
+  ): Promise<CallResult | undefined>;
+  /** The calls of a nara of this relay. */
+  fromNara(caller: NaraInVillage, source: Source): Call;
+  /** Calls that wait for the head of their answer, and how many of them are on the bus. */
+  readonly open: { readonly calls: number; readonly onBus: number };
+}
+
+export interface RoutesParts extends Pick<ServerContext, "clock" | "metrics"> {
+  readonly bus: Bus;
+  readonly blocklist: Blocklist;
+  readonly egress: Egress;
+  readonly present: Pick<PresentNaras, "byName">;
+  addressesIn(village: number): Pick<MeshAddresses, "nameAt" | "onBus">;
+}
+
+/**
+ * A call goes to a nara of this relay, to one of another relay over the bus, or to another server
+ * (docs/reference/server.md, The mesh). No call leaves its village, or gossip would make all villages one.
+ * Only the first village can call other servers, and be called by them.
+ */
+export function createRoutes(parts: RoutesParts): Routes {
+  const { clock, metrics, bus, blocklist } = parts;
+  const open = { calls: 0, onBus: 0 };
+
+  /** Undefined if no relay has this nara. */
+  const callRelayed = async (
+    village: number,
+    name: string | undefined,
+    source: Source,
+    ...[{ fields, ...rest }, body, left]: Parameters<Call>
+  ): Promise<CallResult | undefined> => {
+    // Naras limit their work for each source. The caller must not choose this header.
+    const others = forwardedFields(fields).filter(([field]) => field !== sourceHeader);
+    const head = { ...rest, fields: [...others, [sourceHeader, source.code] as const] };
+    const here = parts.present.byName.get(name ?? "");
+    if (here?.village === village) return here.call(head, body, left);
+    const meshIp = parts.addressesIn(village).onBus(head.authority);
+    open.onBus += 1;
+    const result = await callOnBus(bus, { village, meshIp }, head, body);
+    open.onBus -= 1;
+    return result;
+  };
+
+  const counted = async <Result extends CallResult | undefined>(
+    head: RequestHead,
+    call: () => Promise<Result>,
+  ): Promise<Result | CallResult> => {
+    const [, caller = ""] = head.fields.find(([field]) => field === "x-nara-name") ?? [];
+    if (blocklist.hasNara(fromFieldText(caller))) return refuse("forbidden");
+    const beganMs = clock.monotonicMs();
+    open.calls += 1;
+    const result = await call();
+    open.calls -= 1;
+    if (!result?.ok) return result;
+    metrics.observeMs(clock.monotonicMs() - beganMs);
+    const { status, fields } = result.value.head;
+    return accept({ ...result.value, head: { status, fields: forwardedFields(fields) } });
+  };
+
+  return {
+    open,
+    fromOutside: (name, source, head, body, left) =>
+      counted(head, () => callRelayed(firstVillage, name, source, head, body, left)),
+    fromNara:
+      ({ name, village }, source) =>
+      (head, body, left) =>
+        counted(head, async () => {
+          const target = parts.addressesIn(village).nameAt(head.authority.toLowerCase());
+          const relayed = await callRelayed(village, target, source, head, body, left);
+          if (relayed?.ok) metrics.add("neighbour_requests", 1);
+          if (relayed !== undefined) return relayed;
+          const isOutside = target === undefined && village === firstVillage;
+          return isOutside ? parts.egress({ name, source }, head, body) : refuse("unreachable");
+        }),
+  };
+}

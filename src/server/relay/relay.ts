@@ -26,25 +26,26 @@ import { tables } from "../store/tables.ts";
 import {
   type Addressing,
   createHostAddresses,
+  createSlotAddresses,
   insideDomain,
   type MeshAddresses,
+  portSlots,
+  prefixSlots,
 } from "./addresses.ts";
 import { watchAnnouncements } from "./announcements.ts";
 import { directoryFor } from "./directory.ts";
 import { createEgress } from "./egress.ts";
-import { createEgressHint } from "./egress-hint.ts";
-import type { EgressList } from "./egress-list.ts";
+import { createEgressHint, type EgressList, openInternetOf } from "./egress-policy.ts";
 import { createIngress } from "./ingress.ts";
-import type { NameOwners } from "./names.ts";
-import { createNameOwners } from "./names.ts";
-import { openInternetOf } from "./open-internet.ts";
-import type { NaraInVillage } from "./present-naras.ts";
-import { createPresentNaras } from "./present-naras.ts";
+import { createNameOwners, type NameOwners } from "./names.ts";
+import {
+  createPresentNaras,
+  createRoutes,
+  type NaraInVillage,
+  type Routes,
+} from "./present-naras.ts";
 import { createReadPermits, createResidentMesh } from "./resident-mesh.ts";
-import { createRoutes, type Routes } from "./routes.ts";
-import { createSlotAddresses } from "./slot-addresses.ts";
-import { portSlots, prefixSlots } from "./slots.ts";
-import { visit } from "./visit.ts";
+import { visit } from "./session.ts";
 
 export interface RelayParts extends ServerContext {
   readonly api: Api;

@@ -5,7 +5,7 @@ import { accept, refuse } from "../../nara/base/outcome.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import type { Api } from "../api/api.ts";
 import { createTestSource } from "../entry/testing.ts";
-import { openApiSession } from "./api-transport.ts";
+import { openApiSession } from "./session.ts";
 
 function createGate() {
   let open = (): void => {};

@@ -1,18 +1,67 @@
 /**
- * The wire format of the server API (docs/reference/server-api.md).
- *
- * A server that does not know its host names cannot detect that a hostile server has relayed its
- * challenge. Requests and responses are therefore encrypted with a session key, which comes from X25519
- * between the nara's identity key and an ephemeral key of the server. An intermediary cannot compute it.
- * Signing only the requests would not be enough, because forged responses can make a nara delete its data.
+ * The requests between a nara and its relay itself (docs/reference/tunnel.md §5): the directory of naras, the
+ * last will, the server API and the new-mail notification.
  */
+
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { concatBytes, randomBytes } from "@noble/hashes/utils.js";
+import type { MeshHint } from "../nara/base/mesh-transport.ts";
+import { decodeBase64 } from "../nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../nara/codec/utf8.ts";
-import { relayAuthority } from "./directory.ts";
 import type { RequestHead } from "./frames.ts";
+
+/** Requests with this authority are for the relay itself. */
+export const relayAuthority = "";
+export const directoryPath = "/naras";
+/** Most entries in one answer. A gossip round calls at most 5 naras (events-and-ledger §7). */
+export const maxListedNaras = 16;
+/** 16 entries with names of 63 code points and addresses of 255 characters fit. */
+export const maxDirectoryBytes = 16 * 1024;
+const maxAddressLength = 255;
+
+/** @param name the nara to ask for. Without it, the relay chooses some naras. */
+export const directoryTarget = (name?: string): string =>
+  name === undefined ? directoryPath : `${directoryPath}?name=${encodeURIComponent(name)}`;
+
+/** Asks to which keys these names belong. */
+export const ownersTarget = (names: readonly string[]): string =>
+  `${directoryPath}?owners=${names.map(encodeURIComponent).join()}`;
+
+export const directoryText = (listed: readonly MeshHint[]): string =>
+  JSON.stringify({
+    naras: listed.map(({ name, publicKey, meshIp }) => ({ name, key: publicKey, address: meshIp })),
+  });
+
+/**
+ * Invalid entries are left out, and so are those after the sixteenth. The list proves nothing: each nara in it
+ * must still prove its key.
+ */
+export function readDirectory(text: string): readonly MeshHint[] {
+  let parsed: unknown;
+  try {
+    parsed = JSON.parse(text);
+  } catch {
+    return [];
+  }
+  if (!isObject(parsed) || !Array.isArray(parsed.naras)) return [];
+  return parsed.naras.slice(0, maxListedNaras).flatMap((entry: unknown): readonly MeshHint[] => {
+    if (!isObject(entry)) return [];
+    const { name, key, address } = entry;
+    if (typeof name !== "string" || typeof key !== "string" || typeof address !== "string") {
+      return [];
+    }
+    if (address === "" || address.length > maxAddressLength) return [];
+    return decodeBase64(key)?.length === 32 ? [{ name, publicKey: key, meshIp: address }] : [];
+  });
+}
+
+const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === "object" && value !== null;
+
+/** The body is a chau that the relay publishes if the nara disappears, or empty to withdraw the earlier one. */
+export const keptChauPath = "/chau";
 
 /** The largest body of a request or a response. */
 export const maxApiBodyBytes = 256 * 1024;
@@ -60,6 +109,12 @@ export interface ApiCipher {
   decryptResponse(request: Uint8Array, response: Uint8Array): string | undefined;
 }
 
+/**
+ * A server that does not know its host names cannot detect that a hostile server has relayed its
+ * challenge. Requests and responses are therefore encrypted with a session key, which comes from X25519
+ * between the nara's identity key and an ephemeral key of the server. An intermediary cannot compute it.
+ * Signing only the requests would not be enough, because forged responses can make a nara delete its data.
+ */
 export function createApiCipher(sharedSecret: Uint8Array): ApiCipher {
   const keys = hkdf(sha256, sharedSecret, undefined, utf8("nara server api v1"), 64);
   const requestCipher = (sequence: number, request: Uint8Array) =>

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createOpenInternet, publicHostsOf } from "./open-internet.ts";
+import { createOpenInternet, publicHostsOf, resolveHost } from "./egress-policy.ts";
 
 test("the server's networks and public addresses are forbidden, and read again after a minute", async () => {
   let nowMs = 0;
@@ -58,4 +58,15 @@ test("the names that the operator gives lead to this server, with or without a p
     "2600::2",
   ]);
   expect(publicHostsOf({ meshHost: undefined, addressing: hosts })).toContain("relay.example");
+});
+
+test("hosts on the operator's list are resolved by this machine's own rules", async () => {
+  const found = await resolveHost("localhost", true);
+  expect(found.some((address) => address === "127.0.0.1" || address === "::1")).toBe(true);
+});
+
+test("an invalid host has no addresses and causes no error", async () => {
+  expect(await resolveHost("", false)).toEqual([]);
+  expect(await resolveHost("a..b", false)).toEqual([]);
+  expect(await resolveHost("x".repeat(300), true)).toEqual([]);
 });

@@ -1,12 +1,13 @@
 import { expect, test } from "vitest";
 import { encodeBase64 } from "../nara/codec/base64.ts";
 import {
+  createApiCipher,
   directoryTarget,
   directoryText,
   maxDirectoryBytes,
   maxListedNaras,
   readDirectory,
-} from "./directory.ts";
+} from "./relay-requests.ts";
 
 const publicKey = encodeBase64(new Uint8Array(32).fill(7));
 const bob = { name: "bob", publicKey, meshIp: "relay.example:7501" };
@@ -47,4 +48,26 @@ test("invalid entries are left out", () => {
   for (const text of ["", "null", "[]", "{}", '{"naras":{}}', '{"naras":']) {
     expect(readDirectory(text)).toEqual([]);
   }
+});
+
+/** Every connection has the same secret, as after a replayed welcome. */
+const connect = () => createApiCipher(new Uint8Array(32).fill(7));
+
+test("a replayed welcome neither repeats a keystream nor makes an old response valid", () => {
+  const [first, second] = [
+    connect().encryptRequest(1, "list"),
+    connect().encryptRequest(1, "list"),
+  ];
+  expect(second.subarray(-16)).not.toEqual(first.subarray(-16));
+  const response = connect().encryptResponse(first, []);
+  expect(connect().decryptResponse(first, response)).toBe("[]");
+  expect(connect().decryptResponse(second, response)).toBeUndefined();
+});
+
+test("a request cannot be renumbered, truncated or reflected", () => {
+  const request = connect().encryptRequest(1, "list");
+  expect(connect().decryptRequest(1, request)).toBe('"list"');
+  expect(connect().decryptRequest(2, request)).toBeUndefined();
+  expect(connect().decryptRequest(1, request.subarray(0, 10))).toBeUndefined();
+  expect(connect().decryptResponse(request, request.subarray(24))).toBeUndefined();
 });

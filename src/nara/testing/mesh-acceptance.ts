@@ -6,8 +6,8 @@ import type {
   MeshRequest,
   MeshResponse,
   MeshTransport,
-} from "../../nara/base/mesh-transport.ts";
-import { meshUrl } from "../../nara/mesh/wire/address.ts";
+} from "../base/mesh-transport.ts";
+import { meshUrl } from "../mesh/wire/address.ts";
 
 export interface MeshPair {
   readonly alice: MeshTransport;
