@@ -11,7 +11,7 @@ import { createLogger } from "../../src/nara/runtime/log.ts";
 import type { ServiceContext } from "../../src/nara/runtime/service.ts";
 import { asMethods, checkedCommands } from "../../src/nara/runtime/service-api.ts";
 import { createFriends } from "../../src/nara/services/friends/friends.ts";
-import { createNotifications } from "../../src/nara/services/notifications/notifications.ts";
+import { createNotifications } from "../../src/nara/services/notifications.ts";
 import { createSync } from "../../src/nara/services/user-data/sync.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { createUserData } from "../../src/nara/user-data/user-data.ts";

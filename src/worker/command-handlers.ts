@@ -6,7 +6,7 @@ import { auraOf } from "../nara/identity/aura.ts";
 import { identityOf, renamedIdentity } from "../nara/identity/given-identity.ts";
 import { type Identity, mintIdentity } from "../nara/identity/identity.ts";
 import { unwrapSoul, wrapSoul } from "../nara/identity/wrapped-soul.ts";
-import { parseSnapshot } from "../nara/services/backup/backup.ts";
+import { parseSnapshot } from "../nara/services/user-data/backup.ts";
 import type { Details } from "../nara/view/details.ts";
 import type {
   CommandInputs,

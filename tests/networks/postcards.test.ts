@@ -8,8 +8,13 @@ import { meshUrl } from "../../src/nara/mesh/wire/address.ts";
 import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { type Postcard, postcard } from "../../src/nara/mesh/wire/postcard.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { isSignedBy, signAsAuthor } from "../../src/nara/services/postcards/authorship.ts";
-import { chainFault, newPostcard, withHop } from "../../src/nara/services/postcards/chain.ts";
+import {
+  chainFault,
+  isSignedBy,
+  newPostcard,
+  signAsAuthor,
+  withHop,
+} from "../../src/nara/services/postcards/chain.ts";
 import { noticeTopic, readNotice } from "../../src/nara/services/postcards/notice.ts";
 import type { PostcardsView } from "../../src/nara/view/view.ts";
 import { browserHost } from "../support/lively-village.ts";

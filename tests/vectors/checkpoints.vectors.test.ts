@@ -19,7 +19,6 @@ import {
   type SyncEventOf,
 } from "../../src/nara/events/sync-event.ts";
 import { trimmedMean, trimmedMeanPositive } from "../../src/nara/projections/trimmed-mean.ts";
-import { findAgreement } from "../../src/nara/services/checkpoints/agreement.ts";
 import {
   type Attestation,
   type Proposal,
@@ -27,6 +26,7 @@ import {
   toObservation,
   vote,
 } from "../../src/nara/services/checkpoints/messages.ts";
+import { findAgreement } from "../../src/nara/services/checkpoints/voting.ts";
 import { minCheckpointVotes } from "../../src/nara/trust/checkpoint-proof.ts";
 import { votesOf } from "../support/reference-verification.ts";
 import {

@@ -13,15 +13,11 @@ import { parseRfc3339 } from "../../src/nara/codec/rfc3339.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
 import { createVault, seal, symmetricKey, unseal } from "../../src/nara/identity/seal.ts";
-import type { ServiceContext } from "../../src/nara/runtime/service.ts";
-import { service } from "../../src/nara/runtime/service.ts";
+import { type ServiceContext, service } from "../../src/nara/runtime/service.ts";
+import { createKeeper, createNoteReturns } from "../../src/nara/services/stash/keeper.ts";
 import {
   type ConfidantClient,
   createConfidantClient,
-} from "../../src/nara/services/stash/confidant-client.ts";
-import type { Candidate } from "../../src/nara/services/stash/confidants.ts";
-import { createKeeper } from "../../src/nara/services/stash/keeper.ts";
-import {
   type StorePayload,
   stashAck,
   stashPayloads,
@@ -29,8 +25,11 @@ import {
   stashResponse,
   stashStore,
 } from "../../src/nara/services/stash/messages.ts";
-import { checkConfidants, whyNotFound } from "../../src/nara/services/stash/note-plan.ts";
-import { createNoteReturns } from "../../src/nara/services/stash/note-returns.ts";
+import {
+  type Candidate,
+  checkConfidants,
+  whyNotFound,
+} from "../../src/nara/services/stash/note-plan.ts";
 import { createOwnNote, type OwnNote } from "../../src/nara/services/stash/own-note.ts";
 import { createStash } from "../../src/nara/services/stash/stash.ts";
 import {

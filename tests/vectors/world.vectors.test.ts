@@ -16,6 +16,7 @@ import {
   hopText,
   isComplete,
   newPostcard,
+  rewardsOf,
   stampAfter,
   withHop,
 } from "../../src/nara/services/postcards/chain.ts";
@@ -25,6 +26,7 @@ import {
   createJourneys,
   type JourneyReason,
   journeyPayload,
+  receivePostcard,
 } from "../../src/nara/services/postcards/journeys.ts";
 import {
   journeyNotice,
@@ -32,8 +34,6 @@ import {
   noticeTopic,
   readNotice,
 } from "../../src/nara/services/postcards/notice.ts";
-import { receivePostcard } from "../../src/nara/services/postcards/receive-postcard.ts";
-import { rewardsOf } from "../../src/nara/services/postcards/rewards.ts";
 import {
   forwardText,
   rankNextCarriers,

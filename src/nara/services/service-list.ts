@@ -4,16 +4,16 @@
  */
 
 import type { CommandsOf, ViewsOf } from "../runtime/service-api.ts";
-import { createAbuseReports } from "./abuse-reports/abuse-reports.ts";
-import { createAcquaintances } from "./acquaintances/acquaintances.ts";
-import { createBackup } from "./backup/backup.ts";
+import { createAbuseReports } from "./abuse-reports.ts";
+import { createAcquaintances } from "./acquaintances.ts";
 import type { DreamsService } from "./dreams/dreams.ts";
 import type { FriendsService } from "./friends/friends.ts";
-import { createNotifications } from "./notifications/notifications.ts";
+import { createNotifications } from "./notifications.ts";
 import type { Postcards } from "./postcards/postcards.ts";
-import { createRockPaperScissors } from "./rock-paper-scissors/rock-paper-scissors.ts";
+import { createRockPaperScissors } from "./rock-paper-scissors.ts";
 import type { Social } from "./social/social.ts";
 import { createAlbum } from "./user-data/album.ts";
+import { createBackup } from "./user-data/backup.ts";
 import { createPlant } from "./user-data/plant.ts";
 import type { PreferencesService } from "./user-data/preferences.ts";
 import type { RecoveryKeysService } from "./user-data/recovery-keys.ts";

@@ -21,7 +21,7 @@ import type { Neighbour } from "../neighbours/neighbour.ts";
 import { zeroStatus } from "../neighbours/status.ts";
 import { createProjections } from "../projections/projections.ts";
 import { createKeyring } from "../trust/keyring.ts";
-import type { WebApiParts } from "../web-api/parts.ts";
+import type { WebApiParts } from "../web-api/route.ts";
 import { createWebApi, type WebApi } from "../web-api/web-api.ts";
 import { addEvent } from "./add-event.ts";
 import { personNamed } from "./mesh-nara.ts";

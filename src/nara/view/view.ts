@@ -56,8 +56,8 @@ export type {
   PostcardUnderWay,
 } from "../services/postcards/postcards-view.ts";
 export type { RecoveryView } from "../services/recovery/recovery-view.ts";
-export type { Score } from "../services/rock-paper-scissors/games-view.ts";
-export type { StashView } from "../services/stash/stash-view.ts";
+export type { Score } from "../services/rock-paper-scissors.ts";
+export type { StashView } from "../services/stash/stash.ts";
 export type { SyncState, SyncView } from "../services/user-data/sync.ts";
 
 /** What is needed to draw a nara, this one or another one. */

@@ -2,8 +2,8 @@
 
 import type { MeshResponse } from "../base/mesh-transport.ts";
 import { utf8 } from "../codec/utf8.ts";
-import { type ListedNara, listedNaras } from "./listed-naras.ts";
-import type { WebApiParts, WebRoute } from "./parts.ts";
+import { type ListedNara, listedNaras } from "./naras.ts";
+import type { WebApiParts, WebRoute } from "./route.ts";
 
 interface Metric {
   readonly name: string;

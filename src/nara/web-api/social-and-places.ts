@@ -7,14 +7,19 @@ import { nsPerS } from "../base/nanoseconds.ts";
 import { goFloat, goMap, goString } from "../codec/go-json.ts";
 import { quip } from "../events/quips.ts";
 import { isEvidence } from "../events/social.ts";
-import type { Coordinate } from "../identity/barrio.ts";
-import { areInSameBarrio, type BarrioGrid, monthAt } from "../identity/barrio.ts";
+import { areInSameBarrio, type BarrioGrid, type Coordinate, monthAt } from "../identity/barrio.ts";
 import { jsonText } from "../mesh/wire/answers.ts";
 import type { Postcard } from "../mesh/wire/postcard.ts";
-import { hopsOf, isComplete } from "../services/postcards/chain.ts";
-import { rewardsOf } from "../services/postcards/rewards.ts";
-import { nowS, type WebApiParts, type WebRoute } from "./parts.ts";
-import { listOf, listOrNull, mapOf, structOf } from "./printed.ts";
+import { hopsOf, isComplete, rewardsOf } from "../services/postcards/chain.ts";
+import {
+  listOf,
+  listOrNull,
+  mapOf,
+  nowS,
+  structOf,
+  type WebApiParts,
+  type WebRoute,
+} from "./route.ts";
 
 /** §b. */
 const recentShown = 5;

@@ -9,7 +9,7 @@ import { addEvent } from "../testing/add-event.ts";
 import { personNamed, textOf } from "../testing/mesh-nara.ts";
 import { createWebApiFixture } from "../testing/web-api-fixture.ts";
 import type { StashView } from "../view/view.ts";
-import { maxListeners } from "./stream.ts";
+import { maxListeners } from "./web-api.ts";
 
 const readable = [
   ...["/narae.json", "/api.json", "/profile/alice.json", "/social/clout", "/social/teases"],

@@ -5,32 +5,29 @@
  *
  * | file | routes |
  * |---|---|
- * | `naras.ts`, `listed-naras.ts` | `/narae.json`, `/api.json`, `/status/…`, `/profile/…` |
+ * | `naras.ts` | `/narae.json`, `/api.json`, `/status/…`, `/profile/…` |
  * | `social-and-places.ts` | `/social/*`, `/world/journeys`, `/network/map`, `/proximity` |
- * | `inspected-events.ts`, `inspected-beliefs.ts`, `uptime-periods.ts` | `/api/inspector/*` |
+ * | `inspector.ts` | `/api/inspector/*` |
  * | `metrics.ts` | `/metrics` |
  * | `owner.ts` | `/world/start`, `/api/stash/*` |
- * | `web-api.ts` | `/`, for health checks |
- * | `stream.ts` | `/events`, if the HTTP server can stream |
+ * | `web-api.ts` | `/`, for health checks, and `/events`, if the HTTP server can stream |
  */
 
 import type { MeshHandler } from "../base/mesh-transport.ts";
+import type { Cancel } from "../base/ports.ts";
 import { goString } from "../codec/go-json.ts";
+import { describeEvent, type SyncEvent } from "../events/sync-event.ts";
 import { jsonText, textAnswer, tooBusy } from "../mesh/wire/answers.ts";
 import { unnamedCaller } from "../mesh/wire/source.ts";
 import { cleanPath, parseTarget } from "../mesh/wire/target.ts";
-import { inspectedBeliefRoutes } from "./inspected-beliefs.ts";
-import { inspectedEventRoutes } from "./inspected-events.ts";
+import { inspectedBeliefRoutes, inspectedEventRoutes } from "./inspector.ts";
 import { metricsRoute } from "./metrics.ts";
 import { naraRoutes } from "./naras.ts";
 import { ownerRoutes } from "./owner.ts";
-import type { WebApiParts, WebRoute } from "./parts.ts";
-import { mapOf } from "./printed.ts";
+import { mapOf, type WebApiParts, type WebRoute } from "./route.ts";
 import { socialAndPlacesRoutes } from "./social-and-places.ts";
-import { createStream, type Stream } from "./stream.ts";
 
-export type { WebApiParts } from "./parts.ts";
-export type { StreamListener } from "./stream.ts";
+export type { WebApiParts } from "./route.ts";
 
 /**
  * The path of the stream. An HTTP server that can stream answers it with {@link WebApi.subscribe}.
@@ -94,3 +91,75 @@ const noStream: WebRoute = {
   path: streamPath,
   answer: () => textAnswer(500, "SSE not supported"),
 };
+
+/** Gets one or more complete server-sent events. */
+export type StreamListener = (text: string) => void;
+
+/** Largest number of listeners. A page needs one. */
+export const maxListeners = 32;
+/** Older events are not sent. */
+const newsAgeNs = 60_000_000_000n;
+
+export interface Stream {
+  /**
+   * Calls `listener` with all new events, and first with a greeting. Undefined if there are too
+   * many listeners.
+   */
+  subscribe(listener: StreamListener): Cancel | undefined;
+}
+
+/**
+ * The stream of `/events`: new events as server-sent events (docs/reference/protocol/ui-and-api.md §b, SSE).
+ */
+export function createStream({ me, clock, ledger }: WebApiParts): Stream {
+  const listeners = new Set<StreamListener>();
+  let stopListening: Cancel = () => {};
+
+  const isNews = (event: SyncEvent): boolean => {
+    if (clock.nowNs() - event.tsNs > newsAgeNs) return false;
+    switch (event.kind) {
+      case "hey-there":
+      case "chau":
+        return true;
+      case "social":
+        return event.payload.actor === me.name || event.payload.target === me.name;
+      case "observation":
+        return event.payload.observer === me.name;
+      default:
+        return false;
+    }
+  };
+
+  return {
+    subscribe(listener) {
+      if (listeners.size >= maxListeners) return undefined;
+      if (listeners.size === 0) {
+        stopListening = ledger.onAdd(({ event, proof }) => {
+          if (proof !== "proven" || !isNews(event)) return;
+          const text = eventText(event);
+          for (const other of listeners) other(text);
+        });
+      }
+      const subscriber: StreamListener = (text) => listener(text);
+      listeners.add(subscriber);
+      subscriber(`event: connected\ndata: {"server":${goString(me.name)}}\n\n`);
+      return () => {
+        if (listeners.delete(subscriber) && listeners.size === 0) stopListening();
+      };
+    },
+  };
+}
+
+function eventText(event: SyncEvent): string {
+  const { icon, text, detail } = describeEvent(event);
+  const data = mapOf({
+    id: goString(event.id),
+    service: goString(event.kind),
+    timestamp: String(event.tsNs),
+    emitter: goString(event.emitter),
+    icon: goString(icon),
+    text: goString(text),
+    detail: goString(detail),
+  });
+  return `event: ${event.kind}\ndata: ${data}\n\n`;
+}

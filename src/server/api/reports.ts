@@ -15,7 +15,7 @@ import { isValidPeerName } from "../../nara/identity/names.ts";
 import { postcard } from "../../nara/mesh/wire/postcard.ts";
 import { verifyAirmail } from "../../nara/runtime/airmail.ts";
 import { parseMail } from "../../nara/services/friends/mail.ts";
-import { isSignedBy } from "../../nara/services/postcards/authorship.ts";
+import { isSignedBy } from "../../nara/services/postcards/chain.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { wereErasedTogether } from "../erasure/tombstones.ts";

@@ -10,7 +10,7 @@ import { createIdentity } from "../../nara/identity/identity.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { bindSoul } from "../../nara/identity/soul.ts";
 import { createNara } from "../../nara/nara.ts";
-import { openingTopic } from "../../nara/services/one-device/messages.ts";
+import { openingTopic } from "../../nara/services/one-device.ts";
 
 /** A placeholder for any name in a topic. */
 const anyName = "any-name";

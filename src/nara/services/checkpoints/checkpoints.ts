@@ -2,7 +2,7 @@
  * Checkpoints: several naras sign how one of them has lived, so that its restarts and uptime need
  * not be counted again from the beginning (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
  *
- * Each nara proposes checkpoints about itself (proposer.ts), and votes on those of others (voter.ts). The gate
+ * Each nara proposes checkpoints about itself (proposer.ts), and votes on those of others (voting.ts). The gate
  * verifies final checkpoints, like all other events.
  *
  * - All figures come from the fold. A nara does not vote about a life whose start it does not know.
@@ -20,7 +20,7 @@ import { forward, type Service, service } from "../../runtime/service.ts";
 import { type AnswerView, answerView, type CheckpointsView } from "./checkpoints-view.ts";
 import { type Figures, type Proposal, proposal, vote, voteWindowS } from "./messages.ts";
 import { type CheckpointSchedule, createProposer } from "./proposer.ts";
-import { voteOn } from "./voter.ts";
+import { voteOn } from "./voting.ts";
 import { minCheckpointIntervalS } from "./waiting-times.ts";
 
 export type { CheckpointSchedule };

@@ -13,13 +13,14 @@
  * - Untrusted voters can complete an agreement, but they cannot end a vote or change the second proposal.
  * - No two proposals have the same time. Signatures do not cover the round, so the time tells the rounds apart.
  */
+
+import type { DropReason } from "../../base/drops.ts";
 import { nsPerS } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Texts } from "../../base/texts.ts";
 import { type CheckpointPayload, checkpoint } from "../../events/checkpoint.ts";
 import { newSyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import { findAgreement, trimmedMeans, votesNeeded } from "./agreement.ts";
 import { type BallotOutcome, type BallotView, ballotView } from "./checkpoints-view.ts";
 import {
   attestationVersion,
@@ -31,7 +32,7 @@ import {
   vote,
   voteWindowS,
 } from "./messages.ts";
-import { createRound, type Round } from "./round.ts";
+import { findAgreement, trimmedMeans, votesNeeded } from "./voting.ts";
 import { minCheckpointIntervalS } from "./waiting-times.ts";
 
 /**
@@ -228,5 +229,59 @@ export function createProposer(nara: ServiceContext, parts: ProposerParts): Prop
       state.round === undefined
         ? null
         : ballotView(state.round, (state.is === "idle" && state.outcome) || null),
+  };
+}
+
+/**
+ * A round: a proposal of this nara, and the votes on it, one for each nara
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §5, Collect; Weaknesses 3).
+ */
+export interface Round {
+  readonly proposal: Proposal;
+  /**
+   * Number of online neighbours whose votes can be verified. When as many trusted naras have
+   * voted, the round ends.
+   */
+  readonly expected: number;
+  /** In order of arrival. */
+  votes(): readonly CheckpointVote[];
+  /**
+   * Counts a verified vote.
+   *
+   * @param publicKey of the voter. One key must not vote under two ids
+   * @returns the reason if it does not count
+   */
+  count(vote: CheckpointVote, publicKey: string): DropReason | undefined;
+}
+
+/**
+ * When a round has this many votes, only those of trusted naras still count. A checkpoint
+ * contains only ten signatures (§5).
+ */
+const maxVotes = 500;
+
+export function createRound(
+  proposal: Proposal,
+  expected: number,
+  isTrusted: (name: string) => boolean,
+): Round {
+  const votes: CheckpointVote[] = [];
+  const seen = new Set<string>();
+  return {
+    proposal,
+    expected,
+    votes: () => votes,
+    count(vote, publicKey) {
+      const { as_of_time, round } = proposal;
+      if (vote.proposal_ts !== as_of_time || vote.round !== round) return "stale";
+      // The signature covers this field, but not `proposal_ts`.
+      if (vote.as_of_time !== as_of_time) return "stale";
+      const marks = [`name ${vote.attester}`, `id ${vote.attester_id}`, `key ${publicKey}`];
+      if (marks.some((mark) => seen.has(mark))) return "repeated_voter";
+      if (votes.length >= maxVotes && !isTrusted(vote.attester)) return "rate_limited";
+      for (const mark of marks) seen.add(mark);
+      votes.push(vote);
+      return undefined;
+    },
   };
 }

@@ -2,7 +2,7 @@
 import { jokeKeyOfReason } from "../../events/joke-keys.ts";
 import type { DreamPicture } from "../../user-data/dream-picture.ts";
 import type { UserData } from "../../user-data/user-data.ts";
-import type { Score } from "../rock-paper-scissors/games-view.ts";
+import type { Score } from "../rock-paper-scissors.ts";
 import {
   blockedCards,
   blockedNaras,
@@ -18,12 +18,16 @@ import {
 import {
   type Conversations,
   compareMessages,
+  type FriendGame,
   type FriendMessage,
+  findCurrentGame,
+  type GameRecord,
   latestOf,
+  listGames,
   type MailState,
+  noScore,
 } from "./conversations.ts";
 import type { FarFriend, FarFriends } from "./far-friends.ts";
-import { type FriendGame, findCurrentGame, type GameRecord, listGames, noScore } from "./games.ts";
 import { fullCodeOf, type Invitation, shortCodeOf } from "./invitation.ts";
 import type { NaraCard } from "./mail.ts";
 import type { Mailbox, PostOfficeState } from "./mailbox.ts";

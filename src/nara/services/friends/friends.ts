@@ -3,6 +3,7 @@
  * data, not part of the ledger (docs/explanation/friends.md). Commands identify a friend by public key.
  * They only write user data, so they work offline; the outbox reacts to the change.
  */
+
 import * as v from "valibot";
 import { type Hand, hands } from "../../base/hands.ts";
 import { msOf } from "../../base/nanoseconds.ts";
@@ -29,7 +30,9 @@ import {
 } from "./contacts.ts";
 import {
   type Conversations,
+  findCurrentGame,
   indexConversations,
+  listGames,
   messageRecordId,
   messageStates,
   messages,
@@ -37,7 +40,6 @@ import {
 } from "./conversations.ts";
 import { followFarFriends } from "./far-friends.ts";
 import { conversationView, friendsView, type MomentView, momentOf } from "./friends-view.ts";
-import { findCurrentGame, listGames } from "./games.ts";
 import { createInbox } from "./inbox.ts";
 import { letterLimit, maxBlocked } from "./limits.ts";
 import { cardSchema, directMail, type MessageContent, type NaraCard, newToken } from "./mail.ts";

@@ -1,8 +1,13 @@
 /**
- * The chain of hops of a postcard. Each nara that carries it signs the message and all earlier hops
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §2; docs/reference/protocol/identity.md §11, 2). The signature
- * of a hop covers neither its own stamp nor its own time. The next hop covers them, so nothing
- * covers those of the last one.
+ * The signatures on a postcard (docs/reference/protocol/mesh-runtime-checkpoints.md §2;
+ * docs/reference/protocol/identity.md §11, 2).
+ *
+ * Each nara that carries a card adds a hop, in which it signs the message and all earlier hops. A hop's
+ * own stamp and time are covered only by the next hop, so nothing covers those of the last one.
+ *
+ * The protocol has no signature of the originator, so anybody can write any name on a card. Our naras
+ * append one to the card's id. Go naras treat the id as opaque and forward it unchanged, whereas they
+ * would drop an extra JSON field (docs/reference/differences.md, Postcards and places).
  */
 import { createGrowingHash, sha256 } from "#sha256";
 import type { Crypto, KeyPair, SignatureClaim } from "../../base/ports.ts";
@@ -10,8 +15,10 @@ import { decodeBase64, encodeBase64 } from "../../codec/base64.ts";
 import { base64ErrorIndex } from "../../codec/base64-error.ts";
 import { goString } from "../../codec/go-json.ts";
 import { encodeGo, list, struct, text, type ValueOf } from "../../codec/go-types.ts";
+import { utf8 } from "../../codec/utf8.ts";
 import { stamps } from "../../events/stamps.ts";
 import { type Postcard, postcardHop } from "../../mesh/wire/postcard.ts";
+import type { Accountable } from "./postcards-view.ts";
 
 export type Hop = ValueOf<typeof postcardHop>;
 
@@ -115,3 +122,89 @@ const endOfText = (nara: string): string => `],"current_nara":${goString(nara)}}
 const badEncoding = ({ nara, signature }: Hop): string =>
   `invalid signature encoding for ${nara}: ` +
   `illegal base64 data at input byte ${base64ErrorIndex(signature) ?? 0}`;
+
+/** The reference's id, followed by an Ed25519 signature. Both are base64. */
+const signedId = /^(?<baseId>[A-Za-z0-9+/]{22}==)(?<signature>[A-Za-z0-9+/]{86}==)$/;
+
+/** @param card a new postcard without hops */
+export const signAsAuthor = (card: Postcard, keyPair: Pick<KeyPair, "sign">): Postcard => ({
+  ...card,
+  id: card.id + encodeBase64(keyPair.sign(signedBytes(card))),
+});
+
+export interface AuthorshipDeps {
+  readonly verify: Crypto["verify"];
+  /** The pinned key for a name, in base64. */
+  keyOf(name: string): string | undefined;
+  /** Whether this nara may be a Go nara, which cannot sign its postcards. */
+  mayBeGoNara(name: string): boolean;
+}
+
+/**
+ * Finds the proven author of a postcard, or else its first signer. Undefined if there is neither.
+ *
+ * A request's signature does not cover its body, so whoever gets a call can replay its headers with
+ * another card. A call by the originator therefore counts as proof only for naras that have no better one.
+ *
+ * @param card as it was received. Its hops must be verified before the result is used
+ * @param caller the nara that signed the request; undefined if its headers were used before
+ */
+export async function findAccountable(
+  card: Postcard,
+  caller: string | undefined,
+  { verify, keyOf, mayBeGoNara }: AuthorshipDeps,
+): Promise<Accountable | undefined> {
+  const { originator } = card;
+  const [firstHop] = hopsOf(card);
+  const key = keyOf(originator);
+  if (key !== undefined) {
+    const author = { name: originator, key, role: "author" } as const;
+    if (await isSignedBy(card, author, verify)) return author;
+    if (firstHop === undefined && caller === originator && mayBeGoNara(originator)) return author;
+  }
+  const signerKey = firstHop && keyOf(firstHop.nara);
+  if (firstHop === undefined || signerKey === undefined) return undefined;
+  return { name: firstHop.nara, key: signerKey, role: "forwarder" };
+}
+
+/** Whether the card itself proves the role of this nara. It is false for an author whom only a call has proven. */
+export async function isSignedBy(
+  card: Postcard,
+  accountable: Accountable,
+  verify: Crypto["verify"],
+): Promise<boolean> {
+  const claim = findClaim(card, accountable);
+  return claim !== undefined && (await verify([claim]))[0] === true;
+}
+
+function findClaim(card: Postcard, { name, key, role }: Accountable): SignatureClaim | undefined {
+  const claim = (message: Uint8Array, encoded: string) => {
+    const [publicKey, signature] = [decodeBase64(key), decodeBase64(encoded)];
+    return publicKey && signature && { publicKey, message, signature };
+  };
+  if (role === "forwarder") {
+    const [hop] = hopsOf(card);
+    return hop?.nara === name ? claim(digestAt(card, 0), hop.signature) : undefined;
+  }
+  const { baseId, signature } = signedId.exec(card.id)?.groups ?? {};
+  if (baseId === undefined || signature === undefined || card.originator !== name) return undefined;
+  return claim(signedBytes({ ...card, id: baseId }), signature);
+}
+
+/** The first element separates these bytes from everything else that a nara signs. */
+const signedBytes = ({ id, originator, message }: Postcard): Uint8Array =>
+  utf8(JSON.stringify(["nara:postcard:v1", id, originator, message]));
+
+/** The reference's rewards, which only the web API shows. Clout is computed from events instead (§2). */
+const originatorReward = 10;
+const carrierReward = 2;
+
+/** The reward of each nara by name; empty until the postcard has come home. */
+export function rewardsOf(card: Postcard): ReadonlyMap<string, number> {
+  if (!isComplete(card)) return new Map();
+  const carriers = hopsOf(card).filter((hop) => hop.nara !== card.originator);
+  return new Map([
+    [card.originator, originatorReward],
+    ...carriers.map((hop): [string, number] => [hop.nara, carrierReward]),
+  ]);
+}

@@ -7,11 +7,14 @@
 
 import { setNewest } from "../../base/bounded-map.ts";
 import { maxFieldBytes, maxPostcardHops, maxStringBytes } from "../../base/limits.ts";
+import { nsPerS } from "../../base/nanoseconds.ts";
+import { accept, type Outcome, refuse } from "../../base/outcome.ts";
+import type { Crypto, KeyPair } from "../../base/ports.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import type { SocialPayload } from "../../events/social.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import type { Postcard } from "../../mesh/wire/postcard.ts";
-import { hasVisited, hopsOf } from "./chain.ts";
+import { chainFault, hasVisited, hopsOf, isComplete, withHop } from "./chain.ts";
 import type { JourneyNotice } from "./notice.ts";
 
 /**
@@ -151,4 +154,49 @@ function whyInvalid(card: Postcard): string | undefined {
       [nara, signature].some((field) => utf8Length(field) > maxFieldBytes),
   );
   return isLong ? "postcard hop is too long" : undefined;
+}
+
+export interface ReceivePostcardParts {
+  readonly me: string;
+  readonly keyPair: Pick<KeyPair, "sign">;
+  readonly journeys: Journeys;
+  readonly verify: Crypto["verify"];
+  /** The pinned key for a name, also for the name of this nara. */
+  keyOf(name: string): Uint8Array | undefined;
+  nowNs(): bigint;
+  monotonicMs(): number;
+}
+
+export interface ReceivedPostcard {
+  /** The postcard with the hop of this nara. */
+  readonly card: Postcard;
+  /** It is a postcard of this nara that has come home. Otherwise it must be sent on. */
+  readonly isHome: boolean;
+}
+
+/**
+ * Verifies a postcard, adds the hop of this nara, and remembers it (§2, Receive). A refusal is sent to the sender.
+ *
+ * @param sender the nara that has sent the request with the postcard
+ * @param author the originator, if it is proven
+ */
+export async function receivePostcard(
+  parts: ReceivePostcardParts,
+  card: Postcard,
+  sender: string,
+  author?: string,
+): Promise<Outcome<ReceivedPostcard>> {
+  const { me, keyPair, journeys } = parts;
+  const refusalBefore = journeys.whyNotTaken(card, sender);
+  if (refusalBefore !== undefined) return refuse(refusalBefore);
+  const fault = await chainFault(card, parts.keyOf, parts.verify);
+  if (fault !== undefined) return refuse(`chain verification failed: ${fault}`);
+  // Another copy may have arrived while this one was verified.
+  const refusalAfter = journeys.whyNotTaken(card, sender);
+  if (refusalAfter !== undefined) return refuse(refusalAfter);
+  const signed = withHop(card, me, keyPair, parts.nowNs() / nsPerS);
+  const isHome = isComplete(signed);
+  if (isHome) journeys.complete(signed);
+  else journeys.addPending({ id: card.id, author, sinceMs: parts.monotonicMs() });
+  return accept({ card: signed, isHome });
 }

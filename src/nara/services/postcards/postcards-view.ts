@@ -1,4 +1,10 @@
-/** What the page shows about postcards. */
+/** What the page shows about postcards, and the history from which that view is built. */
+
+import { encodeGo } from "../../codec/go-types.ts";
+import { cleanText } from "../../codec/written-text.ts";
+import { type Postcard, postcard } from "../../mesh/wire/postcard.ts";
+import { hopsOf } from "./chain.ts";
+import { type Journeys, journeyTimeoutMs } from "./journeys.ts";
 
 /** The postcards of this nara (docs/reference/protocol/mesh-runtime-checkpoints.md §2). */
 export interface PostcardsView {
@@ -69,3 +75,145 @@ export interface PostcardHop {
   /** Base64. */
   readonly signature: string;
 }
+
+/**
+ * Remembers what the sender knows about its own postcards: when they were sent and came home, who
+ * took them first, and who reported having seen one. Nobody knows where a postcard is before it
+ * comes home.
+ */
+export interface PostcardHistory {
+  sent(id: string, atMs: number): void;
+  taken(id: string, by: string): void;
+  cameHome(id: string, atMs: number): void;
+  /**
+   * Another nara has reported a postcard of this one, but not which one. So the report is only used
+   * while a single postcard is under way.
+   *
+   * @returns whether the view has changed
+   */
+  addSighting(by: string, atMs: number, nowMs: number): boolean;
+  /** Marks postcards as lost that are under way for too long. @returns whether there was one */
+  markLost(nowMs: number): boolean;
+  /** This nara has sent on a postcard of another one. A card that nobody answers for is only counted. */
+  carried(card: Postcard, from: Accountable | undefined, atMs: number): void;
+  /** The owner has answered a carried postcard with a stamp. */
+  markAnswered(id: string, stamp: string): void;
+  isHome(id: string): boolean;
+  view(): PostcardsView;
+}
+
+interface PostcardRecord {
+  readonly sentAtMs: number;
+  /** 0 until it has come home. */
+  readonly homeAtMs: number;
+  readonly takenBy: string;
+  readonly seenBy: readonly string[];
+  readonly isLost: boolean;
+}
+
+const newRecord: PostcardRecord = {
+  sentAtMs: 0,
+  homeAtMs: 0,
+  takenBy: "",
+  seenBy: [],
+  isLost: false,
+};
+/** Names that are remembered for one postcard. */
+const maxSightings = 20;
+/** Postcards of others that can still be read. */
+const maxCarried = 20;
+
+export function createPostcardHistory(
+  journeys: Pick<Journeys, "underWay" | "gallery">,
+): PostcardHistory {
+  const records = new Map<string, PostcardRecord>();
+  let carriedCount = 0;
+  let carriedCards: readonly CarriedPostcard[] = [];
+
+  const recordOf = (id: string): PostcardRecord => records.get(id) ?? newRecord;
+  const update = (id: string, changes: Partial<PostcardRecord>): void => {
+    if (records.has(id)) records.set(id, { ...recordOf(id), ...changes });
+  };
+  const forgetOld = (): void => {
+    const kept = new Set([
+      ...journeys.underWay().map(({ card }) => card.id),
+      ...journeys.gallery().map(({ id }) => id),
+    ]);
+    for (const id of [...records.keys()]) if (!kept.has(id)) records.delete(id);
+  };
+
+  return {
+    sent(id, atMs) {
+      forgetOld();
+      records.set(id, { ...newRecord, sentAtMs: atMs });
+    },
+    taken: (id, takenBy) => update(id, { takenBy }),
+    cameHome: (id, homeAtMs) => update(id, { homeAtMs, isLost: false }),
+    addSighting(by, atMs, nowMs) {
+      const underWay = journeys.underWay().filter(({ card }) => !isOver(recordOf(card.id), nowMs));
+      const [only] = underWay;
+      if (only === undefined || underWay.length > 1) return false;
+      const { sentAtMs, seenBy } = recordOf(only.card.id);
+      if (atMs < sentAtMs || seenBy.includes(by) || seenBy.length >= maxSightings) return false;
+      update(only.card.id, { seenBy: [...seenBy, by] });
+      return true;
+    },
+    markLost(nowMs) {
+      const lost = journeys.underWay().filter(({ card }) => {
+        const record = recordOf(card.id);
+        return !record.isLost && isOver(record, nowMs);
+      });
+      for (const { card } of lost) update(card.id, { isLost: true });
+      return lost.length > 0;
+    },
+    carried(carriedCard, from, atMs) {
+      carriedCount += 1;
+      if (from === undefined) return;
+      const { id } = carriedCard;
+      const message = cleanText(carriedCard.message);
+      // A postcard that did not come home may be sent again, with another id.
+      const others = carriedCards.filter(
+        (card) => card.id !== id && (card.from.key !== from.key || card.message !== message),
+      );
+      const hops = shownHops(carriedCard);
+      const signedCard = encodeGo(postcard, {
+        ...carriedCard,
+        hops: hopsOf(carriedCard).slice(0, 1),
+      });
+      const card = { id, from, message, signedCard, atMs, answer: "", hops };
+      carriedCards = [card, ...others].slice(0, maxCarried);
+    },
+    markAnswered(id, stamp) {
+      carriedCards = carriedCards.map((card) =>
+        card.id === id ? { ...card, answer: stamp } : card,
+      );
+    },
+    isHome: (id) => recordOf(id).homeAtMs !== 0,
+    view: () => ({
+      underWay: journeys
+        .underWay()
+        .map(({ card }): PostcardUnderWay => {
+          const { sentAtMs, takenBy, seenBy, isLost } = recordOf(card.id);
+          return { id: card.id, message: card.message, sentAtMs, takenBy, seenBy, isLost };
+        })
+        .reverse(),
+      home: journeys.gallery().map((card): PostcardHome => {
+        const { sentAtMs, homeAtMs } = recordOf(card.id);
+        return { id: card.id, message: card.message, sentAtMs, homeAtMs, hops: shownHops(card) };
+      }),
+      carried: carriedCount,
+      carriedCards,
+    }),
+  };
+}
+
+const shownHops = (card: Postcard): readonly PostcardHop[] =>
+  hopsOf(card).map(({ nara, stamp, timestamp, signature }) => ({
+    nara,
+    stamp,
+    signature,
+    atMs: Number(timestamp) * 1000,
+  }));
+
+const isOver = ({ sentAtMs }: PostcardRecord, nowMs: number): boolean =>
+  nowMs - sentAtMs > journeyTimeoutMs;

@@ -5,9 +5,8 @@ import { maxPostcardHops } from "../../base/limits.ts";
 import { accept, refuse } from "../../base/outcome.ts";
 import type { Postcard } from "../../mesh/wire/postcard.ts";
 import { chainFault, type Hop, hopsOf, newPostcard, withHop } from "./chain.ts";
-import { createJourneys, type Journeys, journeyTimeoutMs } from "./journeys.ts";
+import { createJourneys, type Journeys, journeyTimeoutMs, receivePostcard } from "./journeys.ts";
 import { readNotice } from "./notice.ts";
-import { receivePostcard } from "./receive-postcard.ts";
 import { type CarrierCandidate, rankNextCarriers, sendToFirstTaker } from "./route.ts";
 
 const crypto = createNobleCrypto();

@@ -33,8 +33,7 @@ import { canCall } from "../../neighbours/reachable.ts";
 import { forward, type ServiceContext, service } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
 import type { Delivery } from "../gossip/direct.ts";
-import { findAccountable, signAsAuthor } from "./authorship.ts";
-import { hopsOf, newPostcard } from "./chain.ts";
+import { findAccountable, hopsOf, newPostcard, signAsAuthor } from "./chain.ts";
 import {
   buzzOfHomecoming,
   buzzOfPassing,
@@ -42,13 +41,11 @@ import {
   type JourneyReason,
   journeyPayload,
   journeySweepMs,
+  receivePostcard,
 } from "./journeys.ts";
-import { journeyComplete } from "./messages.ts";
-import { noticeOf } from "./notice.ts";
-import { createPostcardHistory } from "./postcard-history.ts";
+import { journeyComplete, noticeOf } from "./notice.ts";
 import { whyInvalidMessage } from "./postcard-text.ts";
-import type { Accountable } from "./postcards-view.ts";
-import { receivePostcard } from "./receive-postcard.ts";
+import { type Accountable, createPostcardHistory } from "./postcards-view.ts";
 import {
   type CarrierCandidate,
   forwardText,

@@ -1,5 +1,5 @@
 /**
- * Keeps the notes of others: one encrypted text for each owner. They are only kept in memory, and
+ * The confidant's side: stores one encrypted note for each owner, and sends it back. Notes are only in memory, and
  * their number and size are limited (docs/reference/protocol/mesh-runtime-checkpoints.md §4; Weaknesses 5).
  */
 
@@ -9,8 +9,14 @@ import { secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { lowestTier, type TierOf } from "../../base/tiers.ts";
 import type { Sealed } from "../../identity/seal.ts";
-import type { Addressee } from "../../runtime/service.ts";
-import { maxStashBytes, type StorePayload, whyStoreIsInvalid } from "./messages.ts";
+import type { Addressee, ServiceContext } from "../../runtime/service.ts";
+import {
+  maxStashBytes,
+  type ResponsePayload,
+  type StorePayload,
+  stashResponse,
+  whyStoreIsInvalid,
+} from "./messages.ts";
 
 export interface KeptNote extends Sealed {
   readonly owner: Addressee;
@@ -117,3 +123,69 @@ export function createKeeper(limit: () => number, tierOf: TierOf = () => "new"):
 const maxFutureS = secondsOf(maxFutureNs);
 
 const refuseStore = (why: string, reason: DropReason) => refuse<StoreRefusal>({ why, reason });
+
+/**
+ * Sends a kept note back to its owner, 100–599 ms after the owner's hey_there
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §4, Push). After a restart, the owner knows no keys
+ * yet and refuses messages of unknown naras. Then the runtime sends the note again later.
+ */
+export interface NoteReturns {
+  /** Sends the note to its owner after a short delay, unless it is being sent already. */
+  push(ownerName: string): Outcome<void>;
+  /** Like `push`. But if the note is being sent already, it is sent again later: the owner may have lost it again. */
+  pushAfterRestart(ownerName: string): void;
+}
+
+const minDelayMs = 100;
+const spreadMs = 500;
+/** After this time, the note was accepted, or the runtime has stopped trying. */
+const returnMs = 45_000;
+
+export function createNoteReturns(
+  nara: Pick<ServiceContext, "random" | "after" | "emit">,
+  keeper: Pick<Keeper, "of">,
+): NoteReturns {
+  const openReturns = new Set<string>();
+  const restartedAgain = new Set<string>();
+
+  const sendBack = (ownerName: string): void => {
+    const kept = keeper.of(ownerName);
+    if (kept !== undefined)
+      nara.emit(stashResponse, responseOf(kept.owner.id, "", kept), { to: kept.owner });
+  };
+
+  const push = (ownerName: string): Outcome<void> => {
+    if (keeper.of(ownerName) === undefined) return refuse(`no stash for ${ownerName}`);
+    if (openReturns.has(ownerName)) return accept(undefined);
+    openReturns.add(ownerName);
+    nara.after(minDelayMs + Math.floor(nara.random.fraction() * spreadMs), () =>
+      sendBack(ownerName),
+    );
+    nara.after(returnMs, () => {
+      openReturns.delete(ownerName);
+      if (restartedAgain.delete(ownerName)) push(ownerName);
+    });
+    return accept(undefined);
+  };
+
+  return {
+    push,
+    pushAfterRestart(ownerName) {
+      if (openReturns.has(ownerName)) restartedAgain.add(ownerName);
+      else push(ownerName);
+    },
+  };
+}
+
+export const responseOf = (
+  ownerId: string,
+  requestId: string,
+  kept: KeptNote | undefined,
+): ResponsePayload => ({
+  owner_id: ownerId,
+  request_id: requestId,
+  found: kept !== undefined,
+  nonce: kept?.nonce ?? null,
+  ciphertext: kept?.ciphertext ?? null,
+  stored_at: kept?.storedAtS ?? 0,
+});

@@ -1,18 +1,58 @@
 /**
- * Decides which requests the owner of a note sends. Everything here is pure; own-note.ts has the state.
+ * Decides which neighbours should store the note, and which requests its owner sends. Everything here is
+ * pure; own-note.ts has the state.
+ *
+ * The reference prefers neighbours with the longest uptime (docs/reference/protocol/mesh-runtime-checkpoints.md §4).
+ * Here it does not matter what naras say about themselves, but how long this nara and its guides have seen
+ * them online (docs/explanation/trust-and-life.md).
  *
  * Invariant: ask before overwriting. Another device may have stored a newer note, so a nara gets
  * the note only after it has said what it has.
  */
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
-import {
-  byReliability,
-  type Candidate,
-  isMuchMoreReliable,
-  type RankedCandidate,
-  rankByReliability,
-  wantedConfidants,
-} from "./confidants.ts";
+
+/** Number of naras that should keep the note (§4). */
+export const wantedConfidants = 3;
+
+/** A neighbour that is online and can be called. */
+export interface Candidate {
+  readonly name: string;
+  readonly id: string;
+  readonly onlineMinutes: number;
+}
+
+export interface RankedCandidate extends Candidate {
+  /** A random number that it keeps, so that its rank does not change by chance. */
+  readonly lot: number;
+}
+
+/** Sorts the most reliable candidate first. */
+export const byReliability = (one: RankedCandidate, other: RankedCandidate): number =>
+  other.onlineMinutes - one.onlineMinutes || one.lot - other.lot;
+
+/** In a young network, a few minutes of difference mean nothing. */
+const marginMinutes = 10;
+
+export const isMuchMoreReliable = (one: Candidate, other: Candidate): boolean =>
+  one.onlineMinutes > 2 * other.onlineMinutes + marginMinutes;
+
+/**
+ * Sorts the candidates in the order in which they are asked. The most reliable one comes first.
+ * Then the better half follows in random order, so that not all naras choose the same few. The
+ * others come last.
+ */
+export function rankByReliability<Nara extends RankedCandidate>(
+  candidates: readonly Nara[],
+): readonly Nara[] {
+  const ranked = candidates.toSorted(byReliability);
+  const betterCount = Math.max(wantedConfidants, Math.ceil(ranked.length / 2));
+  const [first, rest] = [ranked.slice(0, 1), ranked.slice(betterCount)];
+  return [
+    ...first,
+    ...ranked.slice(1, betterCount).sort((one, other) => one.lot - other.lot),
+    ...rest,
+  ];
+}
 
 /**
  * - `searching`: no note of an earlier run is known. Reliable naras are asked for one.

@@ -6,10 +6,9 @@ import { accept, refuse } from "../../base/outcome.ts";
 import type { Sealed } from "../../identity/seal.ts";
 import { service } from "../../runtime/service.ts";
 import { createMockRuntime } from "../../testing/mock-runtime.ts";
-import type { ConfidantClient, ReturnedNote } from "./confidant-client.ts";
-import type { Candidate } from "./confidants.ts";
+import type { ConfidantClient, ReturnedNote } from "./messages.ts";
 import { notePlaintext } from "./note.ts";
-import { keepers } from "./note-plan.ts";
+import { type Candidate, keepers } from "./note-plan.ts";
 import { createOwnNote } from "./own-note.ts";
 
 const silentKeys = Array.from({ length: 12 }, (_, at) => `silent-${at}`);

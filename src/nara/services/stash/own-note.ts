@@ -11,10 +11,19 @@ import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import type { ConfidantClient, ReturnedNote } from "./confidant-client.ts";
-import { type Candidate, wantedConfidants } from "./confidants.ts";
-import { type Note, notePlaintext, type OwnNotes, readNote, withCopy, withText } from "./note.ts";
+import type { ConfidantClient, ReturnedNote } from "./messages.ts";
 import {
+  type Note,
+  notePlaintext,
+  noteVersions,
+  type OwnNotes,
+  readNote,
+  storeNotes,
+  withCopy,
+  withText,
+} from "./note.ts";
+import {
+  type Candidate,
   checkConfidants,
   confidantsAmong,
   isSearchAnswered,
@@ -26,10 +35,10 @@ import {
   type PeerState,
   plan,
   planAtStop,
+  wantedConfidants,
   whyNotFound,
 } from "./note-plan.ts";
 import { maxNoteBytes } from "./note-size.ts";
-import { noteVersions, storeNotes } from "./note-store.ts";
 
 export interface OwnNoteParts {
   readonly nara: Pick<

@@ -31,11 +31,11 @@ import {
   type ServiceContext,
   service,
 } from "../../runtime/service.ts";
-import { createConfidantClient, readReturnedNote } from "./confidant-client.ts";
-import { type Candidate, wantedConfidants } from "./confidants.ts";
-import { createKeeper, maxOwners } from "./keeper.ts";
+import { createKeeper, createNoteReturns, maxOwners, responseOf } from "./keeper.ts";
 import {
+  createConfidantClient,
   createStashRefresh,
+  readReturnedNote,
   stashBehaviours,
   stashRecovered,
   stashRequest,
@@ -44,10 +44,28 @@ import {
   whyRequestIsInvalid,
 } from "./messages.ts";
 import type { Note } from "./note.ts";
-import { keepers } from "./note-plan.ts";
-import { createNoteReturns, responseOf } from "./note-returns.ts";
+import { type Candidate, keepers, wantedConfidants } from "./note-plan.ts";
 import { createOwnNote, type OwnNote } from "./own-note.ts";
-import type { StashView } from "./stash-view.ts";
+
+/**
+ * The note that others keep for this nara, and the notes that it keeps for others
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §4). The page requests the text of the note with a
+ * command.
+ */
+export interface StashView {
+  /** The nara still asks others for a note of an earlier run. */
+  readonly isSearching: boolean;
+  /** When the note was written; 0 if there is none. */
+  readonly savedAtMs: number;
+  /** There is an older version that the person has not replaced. */
+  readonly hasEarlier: boolean;
+  /** The naras that keep the current version of the note, sorted. */
+  readonly confidants: readonly string[];
+  /** Number of naras that should keep it. */
+  readonly wanted: number;
+  /** Notes that are kept for others. `room` is the largest number of owners. */
+  readonly keeping: { readonly owners: number; readonly bytes: number; readonly room: number };
+}
 
 export interface StashParts {
   /** False if nobody can have a note of this nara. Then it does not ask for one. */

@@ -1,7 +1,7 @@
 /** The sheet for blocking a nara, and for reporting its profile or one of its letters or postcards. */
 import { useLocation } from "@solidjs/router";
 import { createResource, createSignal, Show } from "solid-js";
-import type { ReportSelection } from "../../../nara/services/abuse-reports/abuse-reports.ts";
+import type { ReportSelection } from "../../../nara/services/abuse-reports.ts";
 import { hasServer } from "../../../worker/static-host.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";

@@ -4,7 +4,7 @@
  * Apart from messages, they are stored as facts, so that they can be shown in any language.
  */
 
-import type { GameResult } from "../../../nara/services/rock-paper-scissors/games-view.ts";
+import type { GameResult } from "../../../nara/services/rock-paper-scissors.ts";
 import type {
   Aura,
   CarriedPostcard,

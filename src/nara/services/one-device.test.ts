@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from "vitest";
-import { createNetwork, onlineStates } from "../../../../tests/support/network.ts";
-import { fromUtf8, utf8 } from "../../codec/utf8.ts";
-import type { Nara } from "../../nara.ts";
+import { createNetwork, onlineStates } from "../../../tests/support/network.ts";
+import { fromUtf8, utf8 } from "../codec/utf8.ts";
+import type { Nara } from "../nara.ts";
 
 /** A plaza on which alice can open her soul on several devices, and bob watches. */
 function stage() {

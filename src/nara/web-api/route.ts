@@ -1,4 +1,9 @@
-/** What the web API needs from a nara, and the type of its routes. */
+/**
+ * What the routes of the web API share: their type, their view of the nara, and how they print JSON.
+ *
+ * As in the reference, some responses are Go maps with sorted keys, and others are structs with keys in the
+ * declared order. The print functions take and return JSON texts.
+ */
 
 import type { DropReason } from "../base/drops.ts";
 import type { MeshHeaders, MeshResponse } from "../base/mesh-transport.ts";
@@ -6,6 +11,7 @@ import { secondsOf } from "../base/nanoseconds.ts";
 import type { Outcome } from "../base/outcome.ts";
 import type { Clock, Crypto } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
+import { goFloat, goMap, goString } from "../codec/go-json.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import type { Life, Lives } from "../life/lives.ts";
 import type { WorkBudget } from "../mesh/endpoints/work-budget.ts";
@@ -103,3 +109,34 @@ export const nowS = (parts: Pick<WebApiParts, "clock">): number => secondsOf(par
 
 /** The content type of the inspector's answers. All other answers also name a charset. */
 export const plainJson = { contentType: "application/json" };
+
+type Fields = Readonly<Record<string, string>>;
+
+/** A Go map, with sorted keys. */
+export const mapOf = (fields: Fields): string =>
+  goMap(new Map(Object.entries(fields)), (json) => json);
+
+/** A Go struct, with keys in the given order. */
+export const structOf = (fields: Fields): string =>
+  `{${Object.entries(fields)
+    .map(([key, json]) => `${goString(key)}:${json}`)
+    .join(",")}}`;
+
+export const listOf = (items: readonly string[]): string => `[${items.join(",")}]`;
+
+/** A Go slice that is null while it is empty. */
+export const listOrNull = (items: readonly string[]): string =>
+  items.length === 0 ? "null" : listOf(items);
+
+/**
+ * A document that was read into Go's `map[string]interface{}` and printed again, with all keys
+ * sorted.
+ */
+export function sortedKeys(value: unknown): string {
+  if (typeof value === "string") return goString(value);
+  if (typeof value === "number") return goFloat(value);
+  if (typeof value === "boolean") return String(value);
+  if (Array.isArray(value)) return listOf(value.map(sortedKeys));
+  if (typeof value !== "object" || value === null) return "null";
+  return goMap(new Map<string, unknown>(Object.entries(value)), sortedKeys);
+}

@@ -1,24 +1,61 @@
 /**
  * Rock-paper-scissors between two naras that do not trust each other. Each one first sends a sealed
- * hand (rules.ts), and shows the hand only when both seals are known. A player that shows another
- * hand, or none, forfeits the game.
+ * hand, and shows the hand only when both seals are known. A player that shows another
+ * hand, or none, forfeits the game. The reference has none of these messages.
  *
  * | challenger | opponent |
  * |---|---|
  * | `rps:challenge`: its seal | `rps:commit`: its seal, or none if it does not want to play |
  * | `rps:reveal`: its hand and nonce | `rps:result`: its hand and nonce |
  */
+
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
-import { compareHands, type Hand, hands } from "../../base/hands.ts";
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
-import { createRateLimit } from "../../base/rate-limit.ts";
-import { type Addressee, service } from "../../runtime/service.ts";
-import { command, shortText } from "../../runtime/service-api.ts";
-import type { GameResult, Score } from "./games-view.ts";
-import { challenge, gamesPerMinute, reveal, type ShownHand } from "./messages.ts";
-import { gameNote } from "./note.ts";
-import { chooseHand, sealOf, unseal } from "./rules.ts";
+import { sha256Hex } from "#sha256";
+import { compareHands, type Hand, handIcons, hands } from "../base/hands.ts";
+import { accept, type Outcome, refuse } from "../base/outcome.ts";
+import { createRateLimit } from "../base/rate-limit.ts";
+import { struct, text, type ValueOf } from "../codec/go-types.ts";
+import type { Personality } from "../identity/looks.ts";
+import { meshRequest } from "../runtime/message-patterns.ts";
+import { type Addressee, service } from "../runtime/service.ts";
+import { command, shortText } from "../runtime/service-api.ts";
+import type { TimelineNote } from "../runtime/timeline-note.ts";
+
+/** The games of rock-paper-scissors in which the user chose the hand. */
+export interface Score {
+  /** This includes games that the opponent has forfeited. */
+  readonly won: number;
+  readonly lost: number;
+  readonly drawn: number;
+}
+
+/** A game that is over. */
+export interface GameResult {
+  readonly name: string;
+  readonly mine: Hand;
+  /** Undefined if the opponent did not show the hand that it had sealed: it forfeits the game. */
+  readonly theirs: Hand | undefined;
+  readonly outcome: "won" | "lost" | "drawn" | "forfeited";
+}
+
+/** `game` is a random text that identifies the game. `seal` comes from `sealOf`. */
+const sealedHand = struct({ game: text, seal: text });
+const shownHand = struct({ game: text, hand: text, nonce: text });
+export type ShownHand = ValueOf<typeof shownHand>;
+
+/** Games with one nara in a minute. A fast player needs at least six seconds for one. */
+export const gamesPerMinute = 10;
+
+/** Guests on websites have no mesh, and play too. */
+const options = { perMinute: gamesPerMinute, maxAgeMs: 60_000, alsoOverPlaza: true };
+
+// First both players send a seal. An opponent that does not want to play sends an empty one.
+export const commit = meshRequest("rps:commit", sealedHand, options);
+export const challenge = meshRequest("rps:challenge", sealedHand, { ...options, answer: commit });
+// Then both show their hands.
+export const result = meshRequest("rps:result", shownHand, options);
+export const reveal = meshRequest("rps:reveal", shownHand, { ...options, answer: result });
 
 /** How long the challenger waits for an answer. Its opponent waits twice as long. */
 export const answerMs = 8000;
@@ -109,3 +146,30 @@ export const createRockPaperScissors = () =>
       },
     };
   });
+
+/**
+ * SHA-256, hex. Without the nonce, an opponent could try all three hands. Without the player's id,
+ * it could copy the seal and later the hand, and get a draw each time.
+ */
+export const sealOf = (playerId: string, { game, hand, nonce }: ShownHand): string =>
+  sha256Hex(`rps ${game} ${playerId} ${hand} ${nonce}`);
+
+/** The sealed hand; undefined if another hand was shown, or an invalid one. */
+export const unseal = (playerId: string, seal: string, shown: ShownHand): Hand | undefined =>
+  sealOf(playerId, shown) === seal ? hands.find((hand) => hand === shown.hand) : undefined;
+
+/** Each hand is possible. Calm naras prefer rock, agreeable ones paper, sociable ones scissors. */
+export function chooseHand(of: Personality, fraction: number): Hand {
+  const [rock, paper, scissors] = [50 + of.chill, 50 + of.agreeableness, 50 + of.sociability];
+  const at = fraction * (rock + paper + scissors);
+  return at < rock ? "rock" : at < rock + paper ? "paper" : "scissors";
+}
+
+/** The line of a game in the timeline. */
+export const gameNote = ({ name, mine, theirs, outcome }: GameResult): TimelineNote => ({
+  kind: "game",
+  action: outcome,
+  about: name,
+  icon: handIcons[mine],
+  words: ({ timeline }) => timeline.game(name, mine, theirs, outcome),
+});

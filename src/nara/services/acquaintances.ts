@@ -4,11 +4,11 @@
  * add up, a day counts once, and an absence loses nothing.
  */
 import * as v from "valibot";
-import { type CharacterId, characterName, characters } from "../../identity/characters.ts";
-import { service } from "../../runtime/service.ts";
-import { command } from "../../runtime/service-api.ts";
-import { collection } from "../../user-data/records.ts";
-import type { UserData } from "../../user-data/user-data.ts";
+import { type CharacterId, characterName, characters } from "../identity/characters.ts";
+import { service } from "../runtime/service.ts";
+import { command } from "../runtime/service-api.ts";
+import { collection } from "../user-data/records.ts";
+import type { UserData } from "../user-data/user-data.ts";
 
 export interface AcquaintancesView {
   /** The number of opened presents. */

@@ -1,12 +1,12 @@
 /** Reports a letter, a postcard or a profile to the operator of the nara's own server, which verifies the signature. */
 import * as v from "valibot";
-import { accept, refuse } from "../../base/outcome.ts";
-import { tokenSchema } from "../../base/schemas.ts";
-import { type ApiParams, apiMethods } from "../../base/server-api.ts";
-import { type ServiceContext, service } from "../../runtime/service.ts";
-import { command } from "../../runtime/service-api.ts";
-import { findFriend } from "../friends/contacts.ts";
-import { messageRecordId, messages } from "../friends/conversations.ts";
+import { accept, refuse } from "../base/outcome.ts";
+import { tokenSchema } from "../base/schemas.ts";
+import { type ApiParams, apiMethods } from "../base/server-api.ts";
+import { type ServiceContext, service } from "../runtime/service.ts";
+import { command } from "../runtime/service-api.ts";
+import { findFriend } from "./friends/contacts.ts";
+import { messageRecordId, messages } from "./friends/conversations.ts";
 
 type ReportParams = ApiParams<"report.send">;
 const { reported: reportedSchema, comment: commentSchema } =

@@ -8,7 +8,7 @@ import { command } from "../../runtime/service-api.ts";
 import { recordSchema } from "../../user-data/records.ts";
 import type { Transaction } from "../../user-data/user-data.ts";
 import { migrateFriends } from "../friends/migration.ts";
-import { migrateNotes } from "../stash/note-store.ts";
+import { migrateNotes } from "../stash/note.ts";
 
 const snapshotSchema = v.union([
   v.object({ owner: v.string(), records: v.array(recordSchema) }),

@@ -1,12 +1,10 @@
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { msOf } from "../../base/nanoseconds.ts";
-import type { ServiceContext } from "../../runtime/service.ts";
-import { service } from "../../runtime/service.ts";
+import { type ServiceContext, service } from "../../runtime/service.ts";
 import { createMockRuntime } from "../../testing/mock-runtime.ts";
-import { createKeeper } from "./keeper.ts";
+import { createKeeper, createNoteReturns } from "./keeper.ts";
 import { stashResponse } from "./messages.ts";
-import { createNoteReturns } from "./note-returns.ts";
 
 /** Something is kept for bob, who turns strangers away until `opensAtMs`. */
 function scene(opensAtMs: number) {

@@ -1,12 +1,26 @@
 /** The game on the mock runtime: alice is the nara under test, bob is a simulated peer. */
 import { expect, test } from "vitest";
-import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
-import { compareHands } from "../../base/hands.ts";
-import type { TimelineNote } from "../../runtime/timeline-note.ts";
-import { createMockRuntime, type MockPeer, mockAddressOf } from "../../testing/mock-runtime.ts";
-import { challenge, commit, gamesPerMinute, result, reveal, type ShownHand } from "./messages.ts";
-import { answerMs, createRockPaperScissors, maxOpenGames } from "./rock-paper-scissors.ts";
-import { sealOf } from "./rules.ts";
+import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
+import { compareHands, hands } from "../base/hands.ts";
+import { english } from "../base/texts.ts";
+import type { TimelineNote } from "../runtime/timeline-note.ts";
+import { createMockRuntime, type MockPeer, mockAddressOf } from "../testing/mock-runtime.ts";
+import { createSeededRandom } from "../testing/seeded-random.ts";
+import {
+  answerMs,
+  challenge,
+  chooseHand,
+  commit,
+  createRockPaperScissors,
+  gameNote,
+  gamesPerMinute,
+  maxOpenGames,
+  result,
+  reveal,
+  type ShownHand,
+  sealOf,
+  unseal,
+} from "./rock-paper-scissors.ts";
 
 function scene({ mood = true, claimedId = "" } = {}) {
   const told: TimelineNote[] = [];
@@ -283,4 +297,52 @@ test("a nara that wants quiet declines", async () => {
   await challenged(its, its.bob).heard;
   await its.pass();
   expect(its.last("rps:commit").payload.seal).toBe("");
+});
+
+const opened = { game: "g", hand: "paper", nonce: "n" };
+
+test("paper covers rock, rock blunts scissors, scissors cut paper", () => {
+  const table = hands.map((mine) => hands.map((theirs) => compareHands(mine, theirs)));
+  expect(table).toEqual([
+    ["drawn", "lost", "won"],
+    ["won", "drawn", "lost"],
+    ["lost", "won", "drawn"],
+  ]);
+});
+
+test("a seal is valid only for the hand that was sealed", () => {
+  const seal = sealOf("alice-id", opened);
+  expect(seal).toMatch(/^[0-9a-f]{64}$/);
+  expect(unseal("alice-id", seal, opened)).toBe("paper");
+  for (const changed of [{ game: "h" }, { hand: "rock" }, { nonce: "m" }]) {
+    expect(unseal("alice-id", seal, { ...opened, ...changed })).toBeUndefined();
+  }
+  expect(unseal("bob-id", seal, opened)).toBeUndefined();
+});
+
+test("a seal of an invalid hand is invalid", () => {
+  const well = { ...opened, hand: "well" };
+  expect(unseal("alice-id", sealOf("alice-id", well), well)).toBeUndefined();
+});
+
+test("each nara plays all hands, and its personality changes how often", () => {
+  const random = createSeededRandom(7);
+  const calm = { chill: 99, agreeableness: 0, sociability: 0 };
+  const count = { rock: 0, paper: 0, scissors: 0 };
+  for (let game = 0; game < 1000; game += 1) count[chooseHand(calm, random.fraction())] += 1;
+  expect(count.rock).toBeGreaterThan(count.paper + 100);
+  expect(count.rock).toBeGreaterThan(count.scissors + 100);
+  expect(Math.min(count.paper, count.scissors)).toBeGreaterThan(100);
+});
+
+test("the diary says who showed which hand", () => {
+  const game = { name: "fox", mine: "rock" } as const;
+  const detail = (played: Pick<Parameters<typeof gameNote>[0], "theirs" | "outcome">) =>
+    gameNote({ ...game, ...played }).words(english).detail;
+  expect(detail({ theirs: "paper", outcome: "lost" })).toBe("rock against paper: a loss");
+  expect(detail({ theirs: "scissors", outcome: "won" })).toBe("rock against scissors: a win");
+  expect(detail({ theirs: "rock", outcome: "drawn" })).toBe("rock against rock: a draw");
+  expect(detail({ theirs: undefined, outcome: "forfeited" })).toBe(
+    "rock against nothing: it gave up",
+  );
 });
