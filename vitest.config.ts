@@ -1,7 +1,7 @@
 import { defineConfig } from "vitest/config";
 
 /** These lie beside their code, but measure the memory of their process. */
-const memoryTests = ["src/nara/ledger/shared-texts.test.ts", "src/tunnel/byte-queue.test.ts"];
+const memoryTests = ["src/nara/ledger/event-store.test.ts", "src/tunnel/byte-queue.test.ts"];
 
 /** Files that take long, or need another program. Only the project "slow" runs them. */
 const slowTests = "**/*.slow.test.ts";

@@ -10,7 +10,7 @@ import type { Crypto } from "../src/nara/base/ports.ts";
 import { encodeBase64 } from "../src/nara/codec/base64.ts";
 import type { SyncEvent } from "../src/nara/events/sync-event.ts";
 import { createLedger, type Ledger } from "../src/nara/ledger/ledger.ts";
-import { runInTurns } from "../src/nara/sync/list-message.ts";
+import { runInTurns } from "../src/nara/sync/event-list.ts";
 import {
   readSyncResponse,
   syncResponseClaim,

@@ -75,7 +75,6 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "trust",
     "neighbours",
     "sync",
-    "backup",
     "user-data",
     "mesh",
     "runtime",

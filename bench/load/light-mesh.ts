@@ -18,23 +18,22 @@ import { shuffled } from "../../src/nara/base/shuffled.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { isEvidence } from "../../src/nara/events/social.ts";
 import { encodeSyncEvent, newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
-import { pingAnswer } from "../../src/nara/mesh/endpoints/ping.ts";
-import { meshUrl } from "../../src/nara/mesh/wire/address.ts";
-import { jsonAnswer, jsonText, notFound, successAnswer } from "../../src/nara/mesh/wire/answers.ts";
-import { nameHeader, signRequest, signResponse } from "../../src/nara/mesh/wire/auth.ts";
-import { type MeshPath, meshRequests } from "../../src/nara/mesh/wire/requests.ts";
+import { nameHeader, signRequest, signResponse } from "../../src/nara/mesh/auth.ts";
+import { pingAnswer } from "../../src/nara/mesh/endpoints/peer-info.ts";
+import { jsonAnswer, jsonText, notFound, successAnswer } from "../../src/nara/mesh/http.ts";
+import { type MeshPath, meshRequests, meshUrl } from "../../src/nara/mesh/protocol.ts";
 import { pingPeriodMs } from "../../src/nara/services/coordinates/next-ping.ts";
 import {
   firstRoundDelayMs,
   receiverCount,
   roundPauseMs,
   trustedReceiverCount,
-} from "../../src/nara/services/gossip/rounds.ts";
-import { jobs, latestFromGuide } from "../../src/nara/services/recovery/jobs.ts";
-import type { PullJob } from "../../src/nara/services/recovery/pull.ts";
-import { runInTurns } from "../../src/nara/sync/list-message.ts";
+} from "../../src/nara/services/gossip/gossip.ts";
+import { jobs, latestFromGuide } from "../../src/nara/services/history/jobs.ts";
+import type { PullJob } from "../../src/nara/services/history/pull.ts";
+import { runInTurns } from "../../src/nara/sync/event-list.ts";
 import { eventsForRequest } from "../../src/nara/sync/shareable-events.ts";
-import { readSyncRequest, writeSyncAnswer } from "../../src/nara/sync/sync-answer.ts";
+import { readSyncRequest, writeSyncAnswer } from "../../src/nara/sync/sync-request.ts";
 import { readSyncResponse } from "../../src/nara/sync/sync-response.ts";
 import { writeZine, zineSpanNs } from "../../src/nara/sync/zine.ts";
 import { chattinessOf, type LightNara, othersOf, signedBy } from "./light-nara.ts";

@@ -1,5 +1,4 @@
 /** Creates the services of a nara, and connects them with each other. */
-
 import type { KeyPair, Ports } from "./base/ports.ts";
 import { encodeBase64 } from "./codec/base64.ts";
 import type { HostInfo } from "./identity/host.ts";
@@ -19,14 +18,14 @@ import { createDreams } from "./services/dreams/dreams.ts";
 import { createFriends } from "./services/friends/friends.ts";
 import { createDirectMessages, type DirectMessages } from "./services/gossip/direct.ts";
 import { createGossip, type Gossip } from "./services/gossip/gossip.ts";
-import { createGuides, type Guides } from "./services/guides/guides.ts";
-import { createPlazaExchange } from "./services/memories-over-plaza/plaza-exchange.ts";
+import { createGuides, type Guides } from "./services/history/guides.ts";
+import { createRecovery, type Recovery } from "./services/history/history.ts";
+import { createPlazaExchange } from "./services/history/plaza-exchange.ts";
 import { createOneDevice } from "./services/one-device.ts";
 import { createOwnClout, type OwnClout } from "./services/own-clout/own-clout.ts";
 import { createPostcards, type Postcards } from "./services/postcards/postcards.ts";
 import type { EarlierLife } from "./services/presence/own-state.ts";
 import { createPresence, type Presence } from "./services/presence/presence.ts";
-import { createRecovery, type Recovery } from "./services/recovery/recovery.ts";
 import { listServices } from "./services/service-list.ts";
 import { createSocial, type Social } from "./services/social/social.ts";
 import { createStash, type Stash } from "./services/stash/stash.ts";

@@ -7,7 +7,6 @@
  * nara.start();
  */
 
-import type { MemoryOwner } from "./backup/restore.ts";
 import type { DeviceStore } from "./base/device-store.ts";
 import { type Outcome, refuse } from "./base/outcome.ts";
 import type { Cancel, Ports } from "./base/ports.ts";
@@ -19,9 +18,9 @@ import type { Identity } from "./identity/identity.ts";
 import { type Manners, openManners } from "./identity/manners.ts";
 import { type MemoryProfile, memoryProfile } from "./identity/memory-mode.ts";
 import { createVault } from "./identity/seal.ts";
-import { trimInSteps } from "./ledger/trim-in-steps.ts";
+import { trimInSteps } from "./ledger/ledger.ts";
 import type { CreateEndpoint } from "./mesh/endpoints/endpoint.ts";
-import { createKeyLookup } from "./mesh/key-lookup.ts";
+import { createKeyLookup } from "./mesh/resolve-key.ts";
 import { createTransport } from "./mesh/transport-mode.ts";
 import { createNaraRequests, type WebApiFactory } from "./nara-requests.ts";
 import { type ChangeableSettings, createNaraServices } from "./nara-services.ts";
@@ -35,6 +34,7 @@ import type { OwnClout } from "./services/own-clout/own-clout.ts";
 import type { EarlierLife } from "./services/presence/own-state.ts";
 import type { ServiceCommands } from "./services/service-list.ts";
 import type { Stash } from "./services/stash/stash.ts";
+import type { MemoryOwner } from "./sync/dump.ts";
 import { meshView } from "./view/mesh-view.ts";
 import { createRecall, type Recall } from "./view/recall.ts";
 import type { MeView, TransportChoice } from "./view/view.ts";

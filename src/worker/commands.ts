@@ -5,13 +5,13 @@
  * which is a sentence for the person who looks at the page.
  */
 import * as v from "valibot";
-import type { RestoreReport } from "../nara/backup/restore.ts";
 import { maxDumpBytes } from "../nara/base/limits.ts";
 import { utf8Length } from "../nara/codec/utf8.ts";
 import { shortText as text } from "../nara/runtime/service-api.ts";
 import type { ServiceCommands } from "../nara/services/service-list.ts";
 import type { Note } from "../nara/services/stash/note.ts";
 import { maxNoteBytes } from "../nara/services/stash/note-size.ts";
+import type { RestoreReport } from "../nara/sync/dump.ts";
 import type {
   AcquaintanceView,
   BeliefView,

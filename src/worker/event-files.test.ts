@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { dumpLines } from "../nara/backup/dump.ts";
 import type { Outcome } from "../nara/base/outcome.ts";
 import { newSyncEvent, type SyncEvent } from "../nara/events/sync-event.ts";
+import { dumpLines } from "../nara/sync/dump.ts";
 import type { CommandInputs, CommandName, CommandResults } from "./commands.ts";
 import {
   createProfile,

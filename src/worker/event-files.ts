@@ -1,12 +1,16 @@
 /** Exports remembered events to a file, and imports them from one. */
 
-import { dumpLines } from "../nara/backup/dump.ts";
-import { type MemoryOwner, type RestoreReport, restoreMemories } from "../nara/backup/restore.ts";
 import { errorMessage } from "../nara/base/error-message.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Clock } from "../nara/base/ports.ts";
 import { type Texts, withDetail } from "../nara/base/texts.ts";
 import type { SyncEvent } from "../nara/events/sync-event.ts";
+import {
+  dumpLines,
+  type MemoryOwner,
+  type RestoreReport,
+  restoreMemories,
+} from "../nara/sync/dump.ts";
 import { chunksOf } from "./stream-chunks.ts";
 
 /** JSON lines, one event each (docs/reference/protocol/ui-and-api.md §c, Backup tool). */

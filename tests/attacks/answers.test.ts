@@ -6,10 +6,9 @@ import type { MeshHeaders, MeshResponse } from "../../src/nara/base/mesh-transpo
 import type { TierOf } from "../../src/nara/base/tiers.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { costOfAdding } from "../../src/nara/mesh/endpoints/cost-of-events.ts";
-import { createWorkBudget } from "../../src/nara/mesh/endpoints/work-budget.ts";
-import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
-import { sourceHeader } from "../../src/nara/mesh/wire/source.ts";
+import { signRequest } from "../../src/nara/mesh/auth.ts";
+import { sourceHeader } from "../../src/nara/mesh/http.ts";
+import { costOfAdding, createWorkBudget } from "../../src/nara/mesh/work-budget.ts";
 import { zineText } from "../../src/nara/testing/event-lists.ts";
 import { createMeshNara, type MeshNara, personNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";

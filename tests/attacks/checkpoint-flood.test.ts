@@ -1,8 +1,8 @@
 /** Free keys that ask for checkpoints about themselves, to use the time and memory of voters. */
 import { expect, test } from "vitest";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { maxCheckpointsOfStrangers } from "../../src/nara/ledger/checkpoints-of-strangers.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
+import { maxCheckpointsOfStrangers } from "../../src/nara/ledger/untrusted-limits.ts";
 import { votesPerMinuteOfGroup } from "../../src/nara/services/checkpoints/checkpoints.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import {

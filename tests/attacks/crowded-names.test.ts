@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import { social } from "../../src/nara/events/social.ts";
 import { newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
-import { eventsPerCheck, maxUntrustedAboutName } from "../../src/nara/ledger/crowded-names.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
+import { eventsPerCheck, maxUntrustedAboutName } from "../../src/nara/ledger/untrusted-limits.ts";
 import { createInbox } from "../../src/nara/runtime/inbox.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";

@@ -2,10 +2,10 @@
 import { expect, test } from "vitest";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
-import { maxLargeEvents } from "../../src/nara/ledger/large-events.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
-import { maxListUnits } from "../../src/nara/sync/event-printer.ts";
-import { readSyncRequest, writeSyncAnswer } from "../../src/nara/sync/sync-answer.ts";
+import { maxLargeEvents } from "../../src/nara/ledger/untrusted-limits.ts";
+import { readSyncRequest, writeSyncAnswer } from "../../src/nara/sync/sync-request.ts";
+import { maxListUnits } from "../../src/nara/sync/sync-response.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createMeshNara, textOf } from "../../src/nara/testing/mesh-nara.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";

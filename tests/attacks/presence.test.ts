@@ -1,8 +1,8 @@
 /** Attacks on what naras believe about who is here, with copies of old messages and with free keys. */
 import { expect, test } from "vitest";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
-import { pingAnswer } from "../../src/nara/mesh/endpoints/ping.ts";
-import { jsonAnswer } from "../../src/nara/mesh/wire/answers.ts";
+import { pingAnswer } from "../../src/nara/mesh/endpoints/peer-info.ts";
+import { jsonAnswer } from "../../src/nara/mesh/http.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, onlineStates } from "../support/network.ts";

@@ -9,8 +9,10 @@ import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
-import { cloutAnswer } from "../../src/nara/mesh/endpoints/clout.ts";
-import { residentEndpoints } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
+import {
+  cloutAnswer,
+  residentEndpoints,
+} from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { encodeStatus, zeroStatus } from "../../src/nara/neighbours/status.ts";
 import { encodeNewspaper } from "../../src/nara/services/presence/newspaper.ts";

@@ -2,15 +2,14 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { dumpLines } from "../../src/nara/backup/dump.ts";
-import { createDumpReader } from "../../src/nara/backup/dump-reader.ts";
 import {
   decodeSyncEvent,
   encodeSyncEvent,
   newSyncEvent,
   type SyncEvent,
 } from "../../src/nara/events/sync-event.ts";
-import { readImportRequest } from "../../src/nara/sync/import-request.ts";
+import { readImportRequest } from "../../src/nara/mesh/endpoints/events-import.ts";
+import { createDumpReader, dumpLines } from "../../src/nara/sync/dump.ts";
 import { readSyncResponse, writeSyncResponse } from "../../src/nara/sync/sync-response.ts";
 import { readZine } from "../../src/nara/sync/zine.ts";
 import { runAtOnce, writeImportRequest, zineText } from "../../src/nara/testing/event-lists.ts";

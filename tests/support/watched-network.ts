@@ -8,7 +8,7 @@ import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import type { OnlineState } from "../../src/nara/identity/looks.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
-import { acquaintancesEndpoint } from "../../src/nara/mesh/endpoints/acquaintances.ts";
+import { acquaintancesEndpoint } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara, type Nara, type NaraParts } from "../../src/nara/nara.ts";
 import { createMachine, type Machine } from "../../src/nara/testing/machine.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";

@@ -24,8 +24,8 @@ import {
   whyInvalid,
 } from "../../src/nara/events/sync-event.ts";
 import { isValidPeerName } from "../../src/nara/identity/names.ts";
+import { importClaim, readImportRequest } from "../../src/nara/mesh/endpoints/events-import.ts";
 import type { EventList } from "../../src/nara/sync/event-list.ts";
-import { importClaim, readImportRequest } from "../../src/nara/sync/import-request.ts";
 import {
   answerLedgerRequest,
   fromLegacy,

@@ -12,9 +12,7 @@ import {
 } from "../../src/nara/events/sync-event.ts";
 import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
 import { type FactReader, latestCheckpointOf } from "../../src/nara/ledger/queries.ts";
-import { eventPage } from "../../src/nara/sync/page.ts";
-import { recentEvents } from "../../src/nara/sync/recent.ts";
-import { eventSlice } from "../../src/nara/sync/slices.ts";
+import { eventPage, eventSlice, recentEvents } from "../../src/nara/sync/sync-request.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { isImportantEnough, keepsSocial } from "../../src/nara/trust/personality-filter.ts";
 import { createSubjectLimiter, observationLimits } from "../../src/nara/trust/subject-limiter.ts";

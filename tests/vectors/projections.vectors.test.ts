@@ -14,15 +14,15 @@ import {
   reportedUptime,
   reportsAbout,
 } from "../../src/nara/life/reports.ts";
-import { createProjections, type Projections } from "../../src/nara/projections/projections.ts";
-import { distanceMs, nearClout } from "../../src/nara/projections/proximity.ts";
 import {
   agedWeight,
   type CloutGiver,
   createResonance,
   freshWeight,
   halfLifeS,
-} from "../../src/nara/projections/social-weight.ts";
+} from "../../src/nara/projections/clout.ts";
+import { createProjections, type Projections } from "../../src/nara/projections/projections.ts";
+import { distanceMs, nearClout } from "../../src/nara/projections/proximity.ts";
 import { trimmedMean, trimmedMeanPositive } from "../../src/nara/projections/trimmed-mean.ts";
 import { startTimeConsensus } from "../../src/nara/services/presence/start-time-votes.ts";
 import type { Personality } from "../../src/nara/view/view.ts";

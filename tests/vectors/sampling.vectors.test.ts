@@ -4,8 +4,6 @@
  */
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
-import { dumpLines } from "../../src/nara/backup/dump.ts";
-import { createDumpReader } from "../../src/nara/backup/dump-reader.ts";
 import { maxSyncEvents } from "../../src/nara/base/limits.ts";
 import { goString } from "../../src/nara/codec/go-json.ts";
 import {
@@ -18,10 +16,10 @@ import {
   targetOf,
 } from "../../src/nara/events/sync-event.ts";
 import { importanceOf } from "../../src/nara/ledger/sample-pool.ts";
-import { eventPage } from "../../src/nara/sync/page.ts";
-import { partitionSubjects } from "../../src/nara/sync/partition-subjects.ts";
+import { createDumpReader, dumpLines } from "../../src/nara/sync/dump.ts";
+import { partitionSubjects } from "../../src/nara/sync/legacy-ledger.ts";
 import { createWeights, sampleEvents } from "../../src/nara/sync/sample.ts";
-import { readSyncRequest, writeSyncAnswer } from "../../src/nara/sync/sync-answer.ts";
+import { eventPage, readSyncRequest, writeSyncAnswer } from "../../src/nara/sync/sync-request.ts";
 import { readSyncResponse, syncResponseClaim } from "../../src/nara/sync/sync-response.ts";
 import { runAtOnce } from "../../src/nara/testing/event-lists.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";

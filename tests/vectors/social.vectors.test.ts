@@ -30,7 +30,7 @@ import {
   teasesAtRandom,
   waitsForOthers,
 } from "../../src/nara/services/social/teases.ts";
-import { partitionSubjects } from "../../src/nara/sync/partition-subjects.ts";
+import { partitionSubjects } from "../../src/nara/sync/legacy-ledger.ts";
 import {
   isImportantEnough,
   passesPersonalityFilter,

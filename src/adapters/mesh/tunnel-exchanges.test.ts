@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { textAnswer } from "../../nara/mesh/wire/answers.ts";
+import { textAnswer } from "../../nara/mesh/http.ts";
 import { limitRunning } from "./tunnel-exchanges.ts";
 
 test("a page refuses requests while too many of its handlers have not returned", async () => {

@@ -3,20 +3,25 @@
  * by kind, by order of arrival, by time, and by the order in which events are forgotten. The
  * ledger decides which events are added and removed.
  */
+
+import type { Mutable } from "../base/mutable.ts";
 import { isTrustedTier } from "../base/tiers.ts";
 import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
 import { priorityOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
-import { createColumn } from "./columns.ts";
-import { trustAll } from "./event-trust.ts";
 import { createEvictionQueue, type EvictionQueue, type KnownNaras } from "./eviction-queue.ts";
-import { createIdIndex } from "./id-index.ts";
-import { isLarge } from "./large-events.ts";
-import type { EventTrust } from "./ledger-types.ts";
+import { type EventTrust, trustAll } from "./ledger-types.ts";
 import { createNameIndex, type NameIndex } from "./name-index.ts";
 import { type SamplePool, sampleImportance } from "./sample-pool.ts";
-import { createTextSharer } from "./shared-texts.ts";
-import { createSlotLists, emptyList, noSlot, type SlotList } from "./slot-lists.ts";
-import { createSlotOrder } from "./slot-order.ts";
+import {
+  createColumn,
+  createIdIndex,
+  createSlotLists,
+  createSlotOrder,
+  emptyList,
+  noSlot,
+  type SlotList,
+} from "./slots.ts";
+import { isLarge } from "./untrusted-limits.ts";
 
 export interface EventStore
   extends Pick<EvictionQueue, "nextToEvict" | "wouldBeEvictedFirst">,
@@ -45,7 +50,7 @@ export interface EventStore
   /** The slots of the hearsay for which the nara with this name vouches. */
   vouchedBy(name: string): Iterable<number>;
   criticalSize(): number;
-  /** Number of large events (large-events.ts). */
+  /** Number of large events (untrusted-limits.ts). */
   largeSize(): number;
   sizeOf(kind: EventKindName): number;
   /** All slots in order of arrival. */
@@ -239,4 +244,71 @@ export function createEventStore(naras: KnownNaras): EventStore {
     newestFirst: (upToNs) =>
       timeline.backwards(upToNs === undefined ? undefined : (slot) => eventAt(slot).tsNs > upToNs),
   };
+}
+
+/** Number of texts that can be shared: more than a busy plaza needs. Must be a power of two. */
+const poolSize = 16_384;
+/**
+ * Longer texts are not shared. Ids and public keys have 44 characters, and longer texts rarely
+ * occur twice.
+ */
+const maxLength = 64;
+
+/**
+ * Saves memory by sharing equal texts between events. The same names, keys and words occur in many
+ * events, and the JSON reader makes a new text each time. Shared texts halve the memory of an
+ * event.
+ *
+ * Replaces the texts of an event by equal ones that other events already use. Its id and signature
+ * are unique and stay as they are. Frozen events are not changed.
+ */
+export function createTextSharer(): (event: SyncEvent) => void {
+  const shared = createTextPool();
+
+  const share = (event: Mutable<SyncEvent>): void => {
+    event.kind = shared(event.kind) as typeof event.kind;
+    event.emitter = shared(event.emitter);
+    event.emitterId = shared(event.emitterId);
+    const payload: { [field: string]: unknown } = event.payload;
+    for (const field in payload) {
+      const value = payload[field];
+      if (typeof value === "string" && value !== "") payload[field] = shared(value);
+    }
+  };
+
+  return (event) => {
+    try {
+      share(event);
+    } catch {
+      // The event is frozen.
+    }
+  };
+}
+
+/**
+ * Returns an equal earlier text, if it is still in the pool. Each text has one possible place. A
+ * new text replaces the one in its place, so the pool never grows.
+ */
+function createTextPool(): (text: string) => string {
+  const texts = new Array<string>(poolSize).fill("");
+  return (text) => {
+    const { length } = text;
+    if (length === 0 || length > maxLength) return text;
+    const place = placeOf(text, length);
+    const known = texts[place];
+    if (known === text) return known;
+    texts[place] = text;
+    return text;
+  };
+}
+
+/** Uses mainly the last characters, because similar names often differ only there. */
+function placeOf(text: string, length: number): number {
+  const end = length - 1;
+  let hash = length;
+  hash = Math.imul(hash ^ text.charCodeAt(length >> 1), 0x9e3779b1);
+  hash = Math.imul(hash ^ text.charCodeAt(end), 0x85ebca6b);
+  hash = Math.imul(hash ^ text.charCodeAt(Math.max(0, end - 1)), 0xc2b2ae35);
+  hash = Math.imul(hash ^ text.charCodeAt(Math.max(0, end - 2)), 0x27d4eb2f);
+  return (hash ^ (hash >>> 15)) & (poolSize - 1);
 }

@@ -1,11 +1,24 @@
-/** The interface of the ledger. */
+/** The interface of the ledger, and the trust that it attaches to each event. */
 
 import type { Outcome } from "../base/outcome.ts";
 import type { Cancel } from "../base/ports.ts";
+import { isTrustedTier, type TierOf } from "../base/tiers.ts";
 import type { EventKindName } from "../events/event-kinds.ts";
 import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";
-import type { CheckedEvent } from "./checked-event.ts";
 import type { SamplePool } from "./sample-pool.ts";
+
+declare const checked: unique symbol;
+
+/**
+ * An event that is well formed, not known to be wrong, and has the correct id.
+ *
+ * The ledger accepts only this type. Checking the id needs a hash, which takes more time than everything
+ * else that the ledger does with a new event, so the gate does it once.
+ */
+export type CheckedEvent = SyncEvent & { readonly [checked]: true };
+
+/** For events that the gate has checked, that were in the ledger before, or that this nara has made itself. */
+export const alreadyChecked = (event: SyncEvent): CheckedEvent => event as CheckedEvent;
 
 /**
  * Why an event is believed.
@@ -174,3 +187,15 @@ export interface Ledger extends LedgerReader {
    */
   onForget(listener: (forgotten: ForgottenEvent) => void): Cancel;
 }
+
+/** The vouchers of hearsay, or else the author. */
+export const reportersOf = (event: SyncEvent, trust: EventTrust): readonly string[] =>
+  trust.proof === "vouched" ? trust.vouchers : [event.emitter];
+
+export const trustAll: TierOf = () => "trusted";
+
+/** Whether a trusted nara has signed the event, or vouches for it. */
+export const isTrusted = (event: SyncEvent, trust: EventTrust, tierOf: TierOf): boolean =>
+  trust.proof === "vouched"
+    ? trust.vouchers.some((name) => isTrustedTier(tierOf(name)))
+    : isTrustedTier(tierOf(event.emitter));

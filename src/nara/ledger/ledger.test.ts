@@ -3,8 +3,7 @@ import { expect, test } from "vitest";
 import { newSyncEvent, priorityOf, type SyncEvent } from "../events/sync-event.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
-import { createLedger, type Ledger } from "./ledger.ts";
-import { trimInSteps } from "./trim-in-steps.ts";
+import { createLedger, type Ledger, trimInSteps } from "./ledger.ts";
 
 const tease = (tsNs: bigint, actor = "alice", target = "bob") =>
   newSyncEvent("social", tsNs, { type: "tease", actor, target });

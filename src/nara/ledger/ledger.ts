@@ -1,7 +1,7 @@
 /**
  * The ledger: all events that a nara remembers, in memory only, and at most `capacity` of them.
  *
- * It takes only events that are checked (checked-event.ts). When it is full, it forgets what it
+ * It takes only a `CheckedEvent`. When it is full, it forgets what it
  * trusts least, then the least important events, and among those the oldest
  * (docs/reference/protocol/events-and-ledger.md §5; differences from the reference: docs/reference/differences.md, Ledger).
  *
@@ -9,14 +9,13 @@
  * |---|---|
  * | `event-store.ts` | stores events and finds them |
  * | `retention.ts`, `eviction-queue.ts` | decide which event is forgotten |
- * | `large-events.ts` | limits events with unusually long texts |
- * | `checkpoints-of-strangers.ts` | limits the checkpoints about untrusted naras |
- * | `crowded-names.ts` | limits the events that untrusted naras report about one name |
- * | `queries.ts` | computes restarts, uptime and round trips from the events about a nara |
+ * | `untrusted-limits.ts` | limits what untrusted naras can store |
+ * | `queries.ts` | finds proven events and the latest checkpoint |
  */
 
 import { createListeners } from "../base/listeners.ts";
 import { accept, refuse } from "../base/outcome.ts";
+import type { Clock } from "../base/ports.ts";
 import { isTrustedTier } from "../base/tiers.ts";
 import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
 import {
@@ -26,22 +25,21 @@ import {
   type SyncEvent,
   type SyncEventOf,
 } from "../events/sync-event.ts";
-import { alreadyChecked, type CheckedEvent } from "./checked-event.ts";
-import { createCheckpointLimit } from "./checkpoints-of-strangers.ts";
-import { createNameLimit } from "./crowded-names.ts";
 import { createEventStore, type EventStore, provenTrust } from "./event-store.ts";
-import { isTrusted, reportersOf, trustAll } from "./event-trust.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
-import { createForgottenCounters } from "./forgotten-counters.ts";
-import { isLarge, maxLargeEvents } from "./large-events.ts";
-import type {
-  AddedEvent,
-  AddOptions,
-  AddOutcome,
-  EventTrust,
-  ForgetReason,
-  ForgottenEvent,
-  Ledger,
+import {
+  type AddedEvent,
+  type AddOptions,
+  type AddOutcome,
+  alreadyChecked,
+  type CheckedEvent,
+  type EventTrust,
+  type ForgetReason,
+  type ForgottenEvent,
+  isTrusted,
+  type Ledger,
+  reportersOf,
+  trustAll,
 } from "./ledger-types.ts";
 import {
   type AdmissionVerdict,
@@ -51,7 +49,13 @@ import {
   type EventWithTrust,
   fewestRivals,
 } from "./retention.ts";
-import { noSlot } from "./slot-lists.ts";
+import { noSlot } from "./slots.ts";
+import {
+  createCheckpointLimit,
+  createNameLimit,
+  isLarge,
+  maxLargeEvents,
+} from "./untrusted-limits.ts";
 
 export type {
   AddedEvent,
@@ -86,7 +90,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   let version = 0;
   /** The vouchers of all events, except the first one of each. */
   let extraVoucherCount = 0;
-  const counters = createForgottenCounters();
+  const forgottenCounts = perKind(noForgottenEvents);
   const adds = createListeners<AddedEvent>();
   const forgets = createListeners<ForgottenEvent>();
   const { tierOf = trustAll } = naras;
@@ -101,7 +105,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     for (const slot of slots) {
       const trust = store.trustAt(slot);
       const event = store.remove(slot);
-      counters.count(event.kind, reason);
+      forgottenCounts[event.kind][reason]++;
       extraVoucherCount -= Math.max(0, trust.vouchers.length - 1);
       forgotten.push({ event, reason, ...trust });
     }
@@ -303,7 +307,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
       ),
     criticalCount: () => store.criticalSize(),
     version: () => version,
-    forgotten: counters.all,
+    forgotten: () => perKind((kind) => ({ ...forgottenCounts[kind] })),
     onAdd: adds.add,
     onForget: forgets.add,
   };
@@ -370,3 +374,24 @@ function takeFirst(
   }
   return found;
 }
+
+/**
+ * Trims a ledger whose capacity was reduced, in small steps, so that other tasks can run in
+ * between.
+ */
+export function trimInSteps(ledger: Pick<Ledger, "trim">, clock: Pick<Clock, "after">): void {
+  if (!ledger.trim()) clock.after(0, () => trimInSteps(ledger, clock));
+}
+
+const noForgottenEvents = (): Record<ForgetReason, number> => ({
+  capacity: 0,
+  ping_retention: 0,
+  compaction: 0,
+  removed: 0,
+  replaced: 0,
+});
+
+const perKind = <Value>(make: (kind: EventKindName) => Value) =>
+  Object.fromEntries(
+    (Object.keys(eventKinds) as EventKindName[]).map((kind) => [kind, make(kind)]),
+  ) as Record<EventKindName, Value>;

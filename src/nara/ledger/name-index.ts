@@ -1,7 +1,6 @@
 /** Finds the events of the ledger by the names in them. */
 import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
-import { createColumn } from "./columns.ts";
-import { createSlotLists, emptyList, noSlot, type SlotList } from "./slot-lists.ts";
+import { createColumn, createSlotLists, emptyList, noSlot, type SlotList } from "./slots.ts";
 
 export interface NameIndex {
   add(slot: number, event: SyncEvent): void;

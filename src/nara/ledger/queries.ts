@@ -6,7 +6,6 @@
 
 import type { EventKindName } from "../events/event-kinds.ts";
 import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";
-import { latestCheckpoint } from "./latest-checkpoint.ts";
 import type { LedgerReader } from "./ledger-types.ts";
 
 export type FactReader = Pick<LedgerReader, "about" | "ofKind" | "newest" | "targeting">;
@@ -29,3 +28,17 @@ export const latestCheckpointOf = (
   ledger: FactReader,
   name: string,
 ): SyncEventOf<"checkpoint"> | undefined => latestCheckpoint(ledger.targeting("checkpoint", name));
+
+/**
+ * Returns the checkpoint with the greatest positive as_of_time, and of equal ones the first
+ * (docs/reference/protocol/events-and-ledger.md §5, Queries).
+ */
+export function latestCheckpoint(
+  checkpoints: readonly SyncEventOf<"checkpoint">[],
+): SyncEventOf<"checkpoint"> | undefined {
+  let latest: SyncEventOf<"checkpoint"> | undefined;
+  for (const checkpoint of checkpoints) {
+    if (checkpoint.payload.as_of_time > (latest?.payload.as_of_time ?? 0n)) latest = checkpoint;
+  }
+  return latest;
+}

@@ -7,7 +7,7 @@ import { msOf, secondsOf } from "../base/nanoseconds.ts";
 import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";
 import { oldestFirst } from "../events/time-order.ts";
 import type { OnlineState } from "../identity/looks.ts";
-import { latestCheckpoint } from "../ledger/latest-checkpoint.ts";
+import { latestCheckpoint } from "../ledger/queries.ts";
 
 /** What one event says about the presence of a nara. */
 export interface ShownPresence {

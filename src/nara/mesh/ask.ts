@@ -15,12 +15,11 @@ import type {
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { Clock, Crypto } from "../base/ports.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
-import type { Author } from "../sync/signed-list.ts";
+import type { Author } from "../sync/event-list.ts";
 import type { Keyring } from "../trust/keyring.ts";
+import { dropReasons, isFresh, signatureHeader, signRequest, verifyResponse } from "./auth.ts";
 import type { PeerRegistry } from "./peers.ts";
-import { meshUrl } from "./wire/address.ts";
-import { dropReasons, isFresh, signatureHeader, signRequest, verifyResponse } from "./wire/auth.ts";
-import type { MeshPath } from "./wire/requests.ts";
+import { type MeshPath, meshUrl } from "./protocol.ts";
 
 export interface MeshQuestion extends MeshBounds, ListQuestion {
   readonly method: "GET" | "POST";

@@ -13,7 +13,7 @@ import type { JsonRefusal } from "../codec/json-reader.ts";
 import { syncRequest } from "../events/event-messages.ts";
 import { encodeSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import type { Coordinate } from "../identity/barrio.ts";
-import { type InSteps, runInTurns } from "../sync/list-message.ts";
+import { type InSteps, runInTurns } from "../sync/event-list.ts";
 import { readSyncResponse, type SyncResponse, syncResponseClaim } from "../sync/sync-response.ts";
 import {
   checkZine,
@@ -25,11 +25,13 @@ import {
 } from "../sync/zine.ts";
 import { verifyListAndConfirmName } from "../trust/list-signature.ts";
 import { type Ask, type AskParts, type AskRefusal, createAsk, type MeshQuestion } from "./ask.ts";
-import { coordinatesAnswer } from "./endpoints/coordinates.ts";
-import { peerAnswer, redirectHeader } from "./endpoints/peer-query.ts";
-import { pingAnswer } from "./endpoints/ping.ts";
-import { type Postcard, postcard } from "./wire/postcard.ts";
-import type { PathOf } from "./wire/requests.ts";
+import {
+  coordinatesAnswer,
+  peerAnswer,
+  pingAnswer,
+  redirectHeader,
+} from "./endpoints/peer-info.ts";
+import { type PathOf, type Postcard, postcard } from "./protocol.ts";
 
 export interface PingResult {
   /** Duration of the request and its answer. */

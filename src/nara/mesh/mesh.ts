@@ -8,7 +8,7 @@ import type { Cancel } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { createMeshClient, type MeshClient, type MeshClientParts } from "./client.ts";
 import { createPeerRegistry, type PeerRegistry } from "./peers.ts";
-import { createResolution, type Resolution } from "./resolution.ts";
+import { createResolution, type Resolution } from "./resolve-key.ts";
 
 export interface Mesh {
   readonly client: MeshClient;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { utf8 } from "../codec/utf8.ts";
-import { createReplayGuard } from "./replays.ts";
+import { createReplayGuard } from "./router.ts";
 
 const signedAt = (atMs: bigint) => ({ name: "alice", atMs, signature: "" });
 

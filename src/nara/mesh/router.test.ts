@@ -19,14 +19,14 @@ import {
   textOf,
 } from "../testing/mesh-nara.ts";
 import { createVirtualClock, type VirtualClock } from "../testing/virtual-clock.ts";
+import { signRequest, verifyResponse } from "./auth.ts";
 import {
   costOfAdding,
   costOfEvents,
   costOfReading,
   costOfReadingAndSending,
-} from "./endpoints/cost-of-events.ts";
-import type { WorkBudget } from "./endpoints/work-budget.ts";
-import { signRequest, verifyResponse } from "./wire/auth.ts";
+  type WorkBudget,
+} from "./work-budget.ts";
 
 const alice = personNamed("alice");
 const bob = personNamed("bob");

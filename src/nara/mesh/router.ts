@@ -3,26 +3,40 @@
  * and signs the answer (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
 
+import { sha256 } from "#sha256";
 import { maxFrameBytes } from "../base/limits.ts";
 import type { MeshHandler, MeshRequest, MeshResponse } from "../base/mesh-transport.ts";
+import type { Clock } from "../base/ports.ts";
+import { encodeBase64 } from "../codec/base64.ts";
 import { fromUtf8 } from "../codec/utf8.ts";
-import { checkpointsAllEndpoint } from "./endpoints/checkpoints-all.ts";
-import { coordinatesEndpoint } from "./endpoints/coordinates.ts";
-import { dmEndpoint } from "./endpoints/dm.ts";
-import type { Endpoint, EndpointParts, EndpointRequest } from "./endpoints/endpoint.ts";
+import { dropReasons, nameHeader, type SignedBy, signResponse, verifyRequest } from "./auth.ts";
+import {
+  dmEndpoint,
+  gossipZineEndpoint,
+  meshMessageEndpoint,
+  worldRelayEndpoint,
+} from "./endpoints/deliveries.ts";
+import {
+  type Endpoint,
+  type EndpointParts,
+  type EndpointRequest,
+  lookUpKeys,
+} from "./endpoints/endpoint.ts";
 import { eventsImportEndpoint } from "./endpoints/events-import.ts";
-import { eventsSyncEndpoint } from "./endpoints/events-sync.ts";
-import { gossipZineEndpoint } from "./endpoints/gossip-zine.ts";
-import { meshMessageEndpoint } from "./endpoints/mesh-message.ts";
-import { lookUpKeys } from "./endpoints/missing-keys.ts";
-import { peerQueryEndpoint } from "./endpoints/peer-query.ts";
-import { pingEndpoint } from "./endpoints/ping.ts";
-import { worldRelayEndpoint } from "./endpoints/world-relay.ts";
-import { createReplayGuard } from "./replays.ts";
-import { bodyTooLarge, emptyAnswer, notFound, textAnswer, tooBusy } from "./wire/answers.ts";
-import { dropReasons, nameHeader, signResponse, verifyRequest } from "./wire/auth.ts";
-import { type Caller, unnamedCaller } from "./wire/source.ts";
-import { cleanPath, parseTarget, type Target } from "./wire/target.ts";
+import { checkpointsAllEndpoint, eventsSyncEndpoint } from "./endpoints/events-sync.ts";
+import { coordinatesEndpoint, peerQueryEndpoint, pingEndpoint } from "./endpoints/peer-info.ts";
+import {
+  bodyTooLarge,
+  type Caller,
+  cleanPath,
+  emptyAnswer,
+  notFound,
+  parseTarget,
+  type Target,
+  textAnswer,
+  tooBusy,
+  unnamedCaller,
+} from "./http.ts";
 
 /** @returns a function that answers all requests of the mesh protocol */
 export function createMeshRouter(parts: EndpointParts): MeshHandler {
@@ -183,4 +197,93 @@ const isTooLarge = ({ maxBodyBytes }: Endpoint, body: Uint8Array): boolean =>
 function redirected(path: string, rawQuery: string): MeshResponse {
   const location = rawQuery === "" ? path : `${path}?${rawQuery}`;
   return emptyAnswer(307, [["location", location]]);
+}
+
+/** Whether a signature was used for the first time, again for another request, or too often. */
+export type SignatureUse = "first" | "again" | "refused";
+
+/**
+ * Detects repeated requests. The signature of a request covers the name, time, method and path, but
+ * neither the receiver nor the body. So a nara that gets a request from alice can send her headers
+ * to others, with another body. But two honest requests within one millisecond have the same
+ * signature, too.
+ *
+ * So one signature is valid for a few requests. Only the first of them is paid by alice's work
+ * budget (router.ts). A request that changes something is accepted only once. (docs/reference/differences.md,
+ * HTTP between naras)
+ */
+export interface ReplayGuard {
+  /**
+   * Records a request whose signature was verified. Other spellings of the signature and the time
+   * make no difference.
+   *
+   * @param path method and path
+   * @param body of a request that changes something; undefined for one that only reads
+   */
+  recordUse(signed: SignedBy, path: string, body: Uint8Array | undefined): SignatureUse;
+  readonly size: number;
+}
+
+/** A signature is valid for 30 s before and after its time. */
+const keptMs = 60_000;
+/**
+ * Length of the beginning and the end of a long body that are compared. The end contains the
+ * signature of lists and events.
+ */
+const endBytes = 1024;
+/**
+ * Number of remembered signatures. The oldest are deleted first. Honest naras send fewer in a
+ * minute.
+ */
+const maxSignatures = 20_000;
+/** The reference requests 16 samples when it starts (docs/reference/protocol/events-and-ledger.md §6). */
+const maxUses = 16;
+
+interface SignatureUses {
+  readonly atMs: number;
+  /** Digest of the body of each request; "" for one that only reads. */
+  readonly bodies: string[];
+}
+
+export function createReplayGuard(clock: Pick<Clock, "monotonicMs">): ReplayGuard {
+  /** By name, time, method and path; oldest first. */
+  const uses = new Map<string, SignatureUses>();
+
+  const forgetOld = (nowMs: number): void => {
+    for (const [key, { atMs }] of uses) {
+      if (nowMs - atMs <= keptMs && uses.size <= maxSignatures) return;
+      uses.delete(key);
+    }
+  };
+
+  return {
+    recordUse({ name, atMs }, path, body) {
+      const key = `${name} ${atMs} ${path}`;
+      const nowMs = clock.monotonicMs();
+      forgetOld(nowMs);
+      const used = uses.get(key);
+      if (used !== undefined && used.bodies.length >= maxUses) return "refused";
+      const digest = body === undefined ? "" : digestOf(body);
+      if (used === undefined) {
+        uses.set(key, { atMs: nowMs, bodies: [digest] });
+        return "first";
+      }
+      if (body !== undefined && used.bodies.includes(digest)) return "refused";
+      used.bodies.push(digest);
+      return "again";
+    },
+    get size() {
+      return uses.size;
+    },
+  };
+}
+
+/**
+ * Identifies a body. For a long one, its length and its ends are enough: a list of events ends with
+ * a signature of the whole list. Hashing megabytes would block everything else.
+ */
+function digestOf(body: Uint8Array): string {
+  if (body.length <= 2 * endBytes) return encodeBase64(sha256(body));
+  const ends = sha256(body.subarray(0, endBytes), body.subarray(-endBytes));
+  return `${body.length} ${encodeBase64(ends)}`;
 }

@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
 import { addEvent } from "../testing/add-event.ts";
+import type { CloutGiver } from "./clout.ts";
 import { createProjections, type Projections } from "./projections.ts";
-import type { CloutGiver } from "./social-weight.ts";
 
 const giver: CloutGiver = {
   soulText: "test-soul",

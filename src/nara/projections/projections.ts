@@ -7,11 +7,10 @@
  */
 
 import type { SyncEvent } from "../events/sync-event.ts";
+import { gridSize } from "../identity/barrio.ts";
 import type { Ledger } from "../ledger/ledger.ts";
-import { type Clout, createClout } from "./clout.ts";
-import { createRoundTrips, type RoundTrips } from "./round-trips.ts";
-import type { CloutGiver } from "./social-weight.ts";
-import { createTeases, type Teases } from "./teases.ts";
+import { type Clout, type CloutGiver, createClout } from "./clout.ts";
+import { byValue, createSortedList } from "./sorted-list.ts";
 
 type Read<Projection> = Omit<Projection, "add" | "remove">;
 
@@ -43,4 +42,124 @@ export function createProjections(
     for (const projection of all) projection.remove(event);
   });
   return projections;
+}
+
+/** The usual round trip between naras, which is the side of a barrio (docs/reference/protocol/identity.md §6). */
+export interface RoundTrips {
+  add(event: SyncEvent): void;
+  /** Removes an event that the ledger has forgotten. */
+  remove(event: SyncEvent): void;
+  /** Side of a cell in the barrio grid, from the median of the round trips, ms. */
+  gridMs(): number;
+}
+
+export function createRoundTrips(): RoundTrips {
+  const rttsMs = createSortedList(byValue);
+  let gridMs: number | undefined;
+  return {
+    add(event) {
+      if (event.kind !== "ping") return;
+      rttsMs.add(event.payload.rtt);
+      gridMs = undefined;
+    },
+    remove(event) {
+      if (event.kind !== "ping") return;
+      rttsMs.remove(event.payload.rtt);
+      gridMs = undefined;
+    },
+    gridMs() {
+      gridMs ??= gridSize(rttsMs.items());
+      return gridMs;
+    },
+  };
+}
+
+export interface TeasingFriend {
+  readonly name: string;
+  /** Teases in the direction that `Friends` describes. */
+  readonly count: number;
+}
+
+export interface Friends {
+  /** The nara that teases it most; undefined if there is none. */
+  readonly from: TeasingFriend | undefined;
+  /** The nara that it teases most; undefined if there is none. */
+  readonly to: TeasingFriend | undefined;
+}
+
+/** Counts who teases whom (docs/reference/protocol/ui-and-api.md, profile: best friends; /social/teases). */
+export interface Teases {
+  add(event: SyncEvent): void;
+  /** Removes an event that the ledger has forgotten. */
+  remove(event: SyncEvent): void;
+  received(name: string): number;
+  /** Number of given teases by name of the nara. */
+  givenByName(): ReadonlyMap<string, number>;
+  /** As in the reference: one tease is enough, and of equal naras the first by name counts. */
+  friendsOf(name: string): Friends;
+  /** Only friends with at least two teases, and more than any other nara. */
+  clearFriendsOf(name: string): Friends;
+}
+
+interface GivenTeases {
+  /** Number of teases by target. */
+  readonly targets: Map<string, number>;
+  total: number;
+}
+
+export function createTeases(): Teases {
+  const teasers = new Map<string, GivenTeases>();
+  const received = new Map<string, number>();
+
+  const count = (event: SyncEvent, by: 1 | -1): void => {
+    if (event.kind !== "social" || event.payload.type !== "tease") return;
+    const { actor, target } = event.payload;
+    const teaser = teasers.get(actor) ?? { targets: new Map<string, number>(), total: 0 };
+    teasers.set(actor, teaser);
+    teaser.total += by;
+    change(teaser.targets, target, by);
+    change(received, target, by);
+    if (teaser.targets.size === 0) teasers.delete(actor);
+  };
+
+  const friendsBy = (
+    choose: (ranked: readonly TeasingFriend[]) => TeasingFriend | undefined,
+    name: string,
+  ): Friends => {
+    const teasing = [...teasers].map(([actor, { targets }]): TeasingFriend => {
+      return { name: actor, count: targets.get(name) ?? 0 };
+    });
+    const teased = [...(teasers.get(name)?.targets ?? [])].map(
+      ([target, count]): TeasingFriend => ({ name: target, count }),
+    );
+    return { from: choose(rank(teasing, name)), to: choose(rank(teased, name)) };
+  };
+
+  return {
+    add: (event) => count(event, 1),
+    remove: (event) => count(event, -1),
+    received: (name) => received.get(name) ?? 0,
+    givenByName: () => new Map([...teasers].map(([name, { total }]) => [name, total])),
+    friendsOf: (name) => friendsBy(([first]) => first, name),
+    clearFriendsOf: (name) => friendsBy(clearLeader, name),
+  };
+}
+
+/** Deletes entries that become 0. */
+function change(counts: Map<string, number>, name: string, by: 1 | -1): void {
+  const count = (counts.get(name) ?? 0) + by;
+  if (count === 0) counts.delete(name);
+  else counts.set(name, count);
+}
+
+/** The most teases first; equal ones by name. A nara is not its own friend. */
+function rank(friends: readonly TeasingFriend[], self: string): readonly TeasingFriend[] {
+  return friends
+    .filter(({ name, count }) => name !== self && count > 0)
+    .sort((one, other) => other.count - one.count || (one.name < other.name ? -1 : 1));
+}
+
+function clearLeader([first, second]: readonly TeasingFriend[]): TeasingFriend | undefined {
+  const isTieOrSingleTease = first?.count === (second?.count ?? 1);
+  return isTieOrSingleTease ? undefined : first;
 }

@@ -1,9 +1,7 @@
 import { expect, test } from "vitest";
 import { newSyncEvent } from "../events/sync-event.ts";
-import { createClout } from "./clout.ts";
-import { createRoundTrips } from "./round-trips.ts";
-import type { CloutGiver } from "./social-weight.ts";
-import { createTeases } from "./teases.ts";
+import { type CloutGiver, createClout } from "./clout.ts";
+import { createRoundTrips, createTeases } from "./projections.ts";
 
 const giver: CloutGiver = {
   soulText: "test-soul",

@@ -13,8 +13,8 @@ import {
   whyInvalid,
 } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
-import { alreadyChecked } from "../ledger/checked-event.ts";
 import type { Ledger } from "../ledger/ledger.ts";
+import { alreadyChecked } from "../ledger/ledger-types.ts";
 import type { IgnoredTeases } from "../trust/ignored-teases.ts";
 import { remembers } from "../trust/personality-filter.ts";
 import type { Behaviour, StageTools } from "./behaviour.ts";

@@ -21,7 +21,7 @@ import { decodeGo, type GoType } from "../codec/go-types.ts";
 import { type JsonLimits, plazaLimits } from "../codec/json-reader.ts";
 import { formatRfc3339, parseRfc3339 } from "../codec/rfc3339.ts";
 import { utf8 } from "../codec/utf8.ts";
-import { readWireMessage, wireMessage } from "../mesh/wire/message.ts";
+import { readWireMessage, wireMessage } from "../mesh/protocol.ts";
 import type { Decoded, Envelope } from "./behaviour.ts";
 import type { Draft, Message } from "./message.ts";
 

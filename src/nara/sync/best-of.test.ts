@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { createBestOf } from "./best-of.ts";
+import { createBestOf } from "./sample.ts";
 
 test("it keeps the same items as sorting", () => {
   fc.assert(

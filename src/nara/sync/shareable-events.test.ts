@@ -19,7 +19,7 @@ import {
   maxZineEvents,
   type ZineAuthor,
 } from "./shareable-events.ts";
-import { writeSyncAnswer } from "./sync-answer.ts";
+import { writeSyncAnswer } from "./sync-request.ts";
 
 const nowNs = 1_700_000_000_000_000_000n;
 const [alice, bob] = [personNamed("alice"), personNamed("bob")];

@@ -12,8 +12,7 @@ import { oldestFirst } from "../events/time-order.ts";
 import type { OnlineState } from "../identity/looks.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { matcherOf } from "./event-filter.ts";
-import { parseCursor } from "./page.ts";
-import { recentSize, type SyncRequest } from "./sync-answer.ts";
+import { parseCursor, recentSize, type SyncRequest } from "./sync-request.ts";
 import { type PrintedEvent, zineEvents, zineSpanNs } from "./zine.ts";
 
 type ShareableLedger = Pick<Ledger, "since" | "mayShare">;
@@ -30,7 +29,7 @@ export interface ZineAuthor {
   recentReports(): readonly SyncEvent[];
 }
 
-/** The longest page: its events, and others with the same time as the last one (sync/page.ts). */
+/** The longest page: its events, and others with the same time as the last one (sync/sync-request.ts). */
 const maxPageEvents = 2 * maxSyncEvents;
 /** Events in one zine: five minutes of a busy network with 500 naras. */
 export const maxZineEvents = 1000;

@@ -1,10 +1,11 @@
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
-import { encodeSyncEvent, newSyncEvent } from "../events/sync-event.ts";
+import { encodeSyncEvent, newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { runAtOnce } from "../testing/event-lists.ts";
 import { createSeededRandom } from "../testing/seeded-random.ts";
-import { readSyncRequest, writeSyncAnswer } from "./sync-answer.ts";
+import { readSyncRequest, writeSyncAnswer } from "./sync-request.ts";
 import {
+  createEventPrinter,
   cursorAfter,
   readSyncResponse,
   type SyncResponse,
@@ -67,4 +68,24 @@ test("a page without later events is the last one", () => {
   const page = answered('{"from":"bob","mode":"page","page_size":2}');
   expect(cursorAfter(page, nowNs)).toBeUndefined();
   expect(cursorAfter({ ...page, events: [] }, 0n)).toBeUndefined();
+});
+
+test("an event is printed once, and again after too many others", () => {
+  const tease = (target: string) =>
+    newSyncEvent("social", 1n, { type: "tease", actor: "alice", target });
+  let reads = 0;
+  const bob: SyncEvent = Object.defineProperty(tease("bob"), "id", {
+    get: () => {
+      reads++;
+      return "an id";
+    },
+  });
+  const print = createEventPrinter(2 * encodeSyncEvent(tease("carol")).length, () => "");
+  expect(print(bob)).toContain('"id":"an id"');
+  const readsOnce = reads;
+  print(bob);
+  expect(reads).toBe(readsOnce);
+  for (const target of ["carol", "dave"]) print(tease(target));
+  print(bob);
+  expect(reads).toBe(2 * readsOnce);
 });

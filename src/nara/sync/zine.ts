@@ -3,6 +3,7 @@
  * (docs/reference/protocol/events-and-ledger.md §7).
  */
 
+import type { DropReason } from "../base/drops.ts";
 import { maxFutureNs, maxSyncEvents } from "../base/limits.ts";
 import { nsOfS, nsPerS } from "../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
@@ -11,9 +12,17 @@ import { encodeGo, int64, text } from "../codec/go-types.ts";
 import type { JsonRefusal } from "../codec/json-reader.ts";
 import { zine } from "../events/event-messages.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
-import { type EventList, idsOf, readEventList } from "./event-list.ts";
-import { type InSteps, readListMessage } from "./list-message.ts";
-import { type Author, listClaim, signList } from "./signed-list.ts";
+import type { Intake } from "../trust/intake.ts";
+import {
+  type Author,
+  type EventList,
+  type InSteps,
+  idsOf,
+  listClaim,
+  readEventList,
+  readListMessage,
+  signList,
+} from "./event-list.ts";
 
 export interface Zine extends EventList {
   /** Name of the nara that made it. */
@@ -104,3 +113,21 @@ export const saysChau = ({ from, events }: Pick<Zine, "from" | "events">): boole
   events.some((event) => event.kind === "chau" && event.payload.From === from);
 
 const headOf = (from: string, createdAtS: bigint): string => `${from}:${createdAtS}:`;
+
+export interface ZineReceiver {
+  readonly take: Intake["take"];
+  countDrop(reason: DropReason, count: number): void;
+  /** @param atS when the zine was made, Unix seconds */
+  signOfLife(name: string, atS: number): void;
+}
+
+/**
+ * Remembers what another nara says in a zine (docs/reference/protocol/events-and-ledger.md §7).
+ *
+ * @param zine its signature must be verified. The events in it are verified here
+ */
+export async function takeZine(zine: Zine, receiver: ZineReceiver): Promise<void> {
+  for (const [reason, count] of zine.drops) receiver.countDrop(reason, count);
+  await receiver.take(zine.events, { path: "zine", from: zine.from });
+  if (!saysChau(zine)) receiver.signOfLife(zine.from, Number(zine.createdAtS));
+}

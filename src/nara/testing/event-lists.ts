@@ -11,9 +11,7 @@ import {
   type WireEvent,
   wireEvent,
 } from "../events/sync-event.ts";
-import { idsOf } from "../sync/event-list.ts";
-import type { InSteps } from "../sync/list-message.ts";
-import { type Author, signList } from "../sync/signed-list.ts";
+import { type Author, type InSteps, idsOf, signList } from "../sync/event-list.ts";
 import { type PrintedEvent, writeZine } from "../sync/zine.ts";
 
 /** Does all steps together. */

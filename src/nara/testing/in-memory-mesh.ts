@@ -11,7 +11,7 @@ import type {
 } from "../base/mesh-transport.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { Clock } from "../base/ports.ts";
-import { meshUrl } from "../mesh/wire/address.ts";
+import { meshUrl } from "../mesh/protocol.ts";
 import type { DeliveryDelays } from "./network-conditions.ts";
 
 /** A request and its answer. */

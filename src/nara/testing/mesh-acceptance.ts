@@ -7,7 +7,7 @@ import type {
   MeshResponse,
   MeshTransport,
 } from "../base/mesh-transport.ts";
-import { meshUrl } from "../mesh/wire/address.ts";
+import { meshUrl } from "../mesh/protocol.ts";
 
 export interface MeshPair {
   readonly alice: MeshTransport;

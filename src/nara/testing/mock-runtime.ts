@@ -19,7 +19,7 @@ import {
 } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
 import { createVault, type Vault } from "../identity/seal.ts";
-import { signResponse } from "../mesh/wire/auth.ts";
+import { signResponse } from "../mesh/auth.ts";
 import type { Behaviour, Self } from "../runtime/behaviour.ts";
 import type { EventBehaviour } from "../runtime/event-behaviour.ts";
 import type { Draft } from "../runtime/message.ts";

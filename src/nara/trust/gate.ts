@@ -17,7 +17,7 @@ import { decodeBase64, decodeBase64Into, encodeBase64 } from "../codec/base64.ts
 import { whyNotAccepted } from "../events/acceptance.ts";
 import { isSigned, kindOf, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
 import { withoutUnsignedFields } from "../events/unsigned-fields.ts";
-import { alreadyChecked } from "../ledger/checked-event.ts";
+import { alreadyChecked } from "../ledger/ledger-types.ts";
 import {
   type CheckpointProofParts,
   provesCheckpoint,

@@ -1,7 +1,7 @@
 /** How an event arrived, and what the gate decides about it (docs/reference/differences.md, Trust). */
 
 import type { Refusal } from "../base/drops.ts";
-import type { CheckedEvent } from "../ledger/checked-event.ts";
+import type { CheckedEvent } from "../ledger/ledger-types.ts";
 import type { VoteClaim } from "./checkpoint-proof.ts";
 
 /**

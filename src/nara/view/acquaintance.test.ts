@@ -4,7 +4,7 @@ import { naraObservation } from "../events/checkpoint.ts";
 import { newSyncEvent } from "../events/sync-event.ts";
 import { createLedger } from "../ledger/ledger.ts";
 import { createProjections } from "../projections/projections.ts";
-import { cloutOrder } from "../services/own-clout/clout-order.ts";
+import { cloutOrder } from "../services/own-clout/own-clout-view.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { createWatchedLives } from "../testing/watched-lives.ts";

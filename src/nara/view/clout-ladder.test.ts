@@ -7,7 +7,7 @@ import { noLife } from "../neighbours/life-record.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import { zeroStatus } from "../neighbours/status.ts";
 import { createProjections } from "../projections/projections.ts";
-import { cloutOrder } from "../services/own-clout/clout-order.ts";
+import { cloutOrder } from "../services/own-clout/own-clout-view.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { cloutLadder } from "./clout-ladder.ts";

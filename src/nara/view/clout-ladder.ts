@@ -6,9 +6,9 @@ import { describeEvent, mentionsOf, type SyncEvent } from "../events/sync-event.
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { type FactReader, provenOnly } from "../ledger/queries.ts";
 import { isOnline, type Neighbour } from "../neighbours/neighbour.ts";
+import { type CloutGiver, dependsOnResonance } from "../projections/clout.ts";
 import type { Projections } from "../projections/projections.ts";
-import { type CloutGiver, dependsOnResonance } from "../projections/social-weight.ts";
-import type { CloutPlace } from "../services/own-clout/clout-order.ts";
+import type { CloutPlace } from "../services/own-clout/own-clout-view.ts";
 import { canGuessOpinions, cloutAccordingTo, type ScoresByGuide } from "./clout-of-others.ts";
 import type { CloutChange, CloutOpinion, CloutView } from "./view.ts";
 

@@ -5,8 +5,8 @@ import { waitAtMost } from "../base/wait-at-most.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
 import type { MeshClient } from "../mesh/client.ts";
-import { cloutAnswer } from "../mesh/endpoints/clout.ts";
-import { expectedClout } from "../projections/expected-clout.ts";
+import { cloutAnswer } from "../mesh/endpoints/resident-endpoints.ts";
+import { expectedClout } from "../projections/clout.ts";
 import { keepsSocial, remembers, remembersPostcards } from "../trust/personality-filter.ts";
 
 /** Points of clout by name. */

@@ -11,11 +11,11 @@ import type { Aura, Barrio, OnlineState, Personality } from "../identity/looks.t
 import type { MemoryMode } from "../identity/memory-mode.ts";
 import type { ForgetReason } from "../ledger/ledger-types.ts";
 import type { TransportChoice, TransportMode } from "../mesh/transport-mode.ts";
-import type { Friends } from "../projections/teases.ts";
+import type { Friends } from "../projections/projections.ts";
 import type { TimelineNote } from "../runtime/timeline-note.ts";
-import type { ZineCounts } from "../services/gossip/zine-counts.ts";
-import type { CloutPlace } from "../services/own-clout/clout-order.ts";
-import type { RecoveryView } from "../services/recovery/recovery-view.ts";
+import type { ZineCounts } from "../services/gossip/gossip.ts";
+import type { RecoveryView } from "../services/history/history.ts";
+import type { CloutPlace } from "../services/own-clout/own-clout-view.ts";
 import type { IntakeSource } from "../trust/judgement.ts";
 
 export type { DropCount } from "../base/drops.ts";
@@ -45,7 +45,8 @@ export type {
   NaraCard,
   PostOfficeState,
 } from "../services/friends/friends-view.ts";
-export type { ZineCounts } from "../services/gossip/zine-counts.ts";
+export type { ZineCounts } from "../services/gossip/gossip.ts";
+export type { RecoveryView } from "../services/history/history.ts";
 export type { OwnCloutView } from "../services/own-clout/own-clout-view.ts";
 export type {
   Accountable,
@@ -55,7 +56,6 @@ export type {
   PostcardsView,
   PostcardUnderWay,
 } from "../services/postcards/postcards-view.ts";
-export type { RecoveryView } from "../services/recovery/recovery-view.ts";
 export type { Score } from "../services/rock-paper-scissors.ts";
 export type { StashView } from "../services/stash/stash.ts";
 export type { SyncState, SyncView } from "../services/user-data/sync.ts";

@@ -2,7 +2,6 @@
  * The inspector's responses about events, checkpoints, projections and online periods
  * (docs/reference/protocol/ui-and-api.md §b, `I/`).
  */
-
 import type { MeshResponse } from "../base/mesh-transport.ts";
 import { nsPerS } from "../base/nanoseconds.ts";
 import { goFloat, goMap, goString } from "../codec/go-json.ts";
@@ -19,8 +18,7 @@ import { withKnownId } from "../events/unsigned-fields.ts";
 import { latestCheckpointOf } from "../ledger/queries.ts";
 import { reportedPresence } from "../life/reports.ts";
 import { type UptimePeriod, uptimePeriods } from "../life/uptime-periods.ts";
-import { jsonText, textAnswer } from "../mesh/wire/answers.ts";
-import { queryValue } from "../mesh/wire/target.ts";
+import { jsonText, queryValue, textAnswer } from "../mesh/http.ts";
 import { isVerifiedVoter } from "../trust/checkpoint-proof.ts";
 import {
   listOf,

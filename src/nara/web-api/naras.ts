@@ -7,7 +7,7 @@ import { goFloat, goMap, goString } from "../codec/go-json.ts";
 import { encodeGo } from "../codec/go-types.ts";
 import { oldestFirst } from "../events/time-order.ts";
 import { onlineState } from "../life/reports.ts";
-import { jsonText, notFound } from "../mesh/wire/answers.ts";
+import { jsonText, notFound } from "../mesh/http.ts";
 import {
   encodeLifeRecord,
   type LifeRecord,
@@ -16,7 +16,7 @@ import {
 } from "../neighbours/life-record.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import { type NaraStatus, statusType } from "../neighbours/status.ts";
-import type { TeasingFriend } from "../projections/teases.ts";
+import type { TeasingFriend } from "../projections/projections.ts";
 import type { Barrio } from "../view/view.ts";
 import {
   listOf,

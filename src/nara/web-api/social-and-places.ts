@@ -2,14 +2,13 @@
  * The answers about social life and places: `/social/*`, `/world/journeys`, `/network/map`,
  * `/proximity` (ui-and-api §b).
  */
-
 import { nsPerS } from "../base/nanoseconds.ts";
 import { goFloat, goMap, goString } from "../codec/go-json.ts";
 import { quip } from "../events/quips.ts";
 import { isEvidence } from "../events/social.ts";
 import { areInSameBarrio, type BarrioGrid, type Coordinate, monthAt } from "../identity/barrio.ts";
-import { jsonText } from "../mesh/wire/answers.ts";
-import type { Postcard } from "../mesh/wire/postcard.ts";
+import { jsonText } from "../mesh/http.ts";
+import type { Postcard } from "../mesh/protocol.ts";
 import { hopsOf, isComplete, rewardsOf } from "../services/postcards/chain.ts";
 import {
   listOf,

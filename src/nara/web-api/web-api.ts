@@ -12,14 +12,18 @@
  * | `owner.ts` | `/world/start`, `/api/stash/*` |
  * | `web-api.ts` | `/`, for health checks, and `/events`, if the HTTP server can stream |
  */
-
 import type { MeshHandler } from "../base/mesh-transport.ts";
 import type { Cancel } from "../base/ports.ts";
 import { goString } from "../codec/go-json.ts";
 import { describeEvent, type SyncEvent } from "../events/sync-event.ts";
-import { jsonText, textAnswer, tooBusy } from "../mesh/wire/answers.ts";
-import { unnamedCaller } from "../mesh/wire/source.ts";
-import { cleanPath, parseTarget } from "../mesh/wire/target.ts";
+import {
+  cleanPath,
+  jsonText,
+  parseTarget,
+  textAnswer,
+  tooBusy,
+  unnamedCaller,
+} from "../mesh/http.ts";
 import { inspectedBeliefRoutes, inspectedEventRoutes } from "./inspector.ts";
 import { metricsRoute } from "./metrics.ts";
 import { naraRoutes } from "./naras.ts";

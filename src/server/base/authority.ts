@@ -1,5 +1,5 @@
 /** Writes `host:port` in one way, so that two texts are equal when they lead to the same place. */
-import { meshUrl } from "../../nara/mesh/wire/address.ts";
+import { meshUrl } from "../../nara/mesh/protocol.ts";
 
 export interface Authority {
   /** A name, or an IP address without brackets. */

@@ -11,7 +11,7 @@ import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Clock, ErasedNaras } from "../../nara/base/ports.ts";
 import { waitAtMost } from "../../nara/base/wait-at-most.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { sourceHeader } from "../../nara/mesh/wire/source.ts";
+import { sourceHeader } from "../../nara/mesh/http.ts";
 import { fromFieldText, type RequestHead } from "../../tunnel/frames.ts";
 import { displacedReason, firstVillage } from "../../tunnel/handshake.ts";
 import type { ServerContext } from "../base/context.ts";

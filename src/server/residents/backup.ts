@@ -7,7 +7,6 @@
  * - Nothing is replaced before it has been restored.
  */
 
-import type { MemoryOwner } from "../../nara/backup/restore.ts";
 import type { Guide } from "../../nara/base/mesh-transport.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Outcome } from "../../nara/base/outcome.ts";
@@ -23,6 +22,7 @@ import {
 import { provenOnlineMs } from "../../nara/life/fold.ts";
 import { afterDowntime } from "../../nara/life/past.ts";
 import type { Nara } from "../../nara/nara.ts";
+import type { MemoryOwner } from "../../nara/sync/dump.ts";
 import {
   type Acquaintance,
   acquaintanceType,

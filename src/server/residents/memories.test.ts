@@ -2,9 +2,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { dumpLines } from "../../nara/backup/dump.ts";
-import type { MemoryOwner } from "../../nara/backup/restore.ts";
 import { newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
+import { dumpLines, type MemoryOwner } from "../../nara/sync/dump.ts";
 import { oneLine } from "../base/log.ts";
 import { createMemories } from "./memories.ts";
 

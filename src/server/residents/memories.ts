@@ -5,16 +5,16 @@ import { access, constants } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { text as readText } from "node:stream/consumers";
 import { drops as dropTexts } from "../../locales/en/under-the-hood.ts";
-import { dumpLines } from "../../nara/backup/dump.ts";
-import {
-  type MemoryOwner,
-  type RestoreReport,
-  restoreMemories,
-} from "../../nara/backup/restore.ts";
 import { maxFrameBytes } from "../../nara/base/limits.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { decodeSyncEvent, isSigned, type SyncEvent } from "../../nara/events/sync-event.ts";
+import {
+  dumpLines,
+  type MemoryOwner,
+  type RestoreReport,
+  restoreMemories,
+} from "../../nara/sync/dump.ts";
 import { countUnprovedCheckpoints } from "../../nara/trust/unproved-checkpoints.ts";
 import { errorReason } from "../base/error-code.ts";
 import { replaceFile } from "../base/replace-file.ts";

@@ -1,10 +1,10 @@
 /** Starts and stops the naras that live in the server. They are the same program as in a page. */
 
 import { noMesh } from "../../adapters/no-mesh.ts";
-import type { MemoryOwner } from "../../nara/backup/restore.ts";
 import type { Guide, MeshTransport } from "../../nara/base/mesh-transport.ts";
 import type { Cancel, Clock, Crypto, Log, Plaza, Ports, Random } from "../../nara/base/ports.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
+import type { MemoryOwner } from "../../nara/sync/dump.ts";
 import type { WebApi } from "../../nara/web-api/web-api.ts";
 import type { AskedResident } from "./embedded-naras.ts";
 import type { GuardedResident } from "./heap-guard.ts";

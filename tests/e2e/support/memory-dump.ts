@@ -2,7 +2,6 @@
 import { createHash } from "node:crypto";
 import { createNobleCrypto } from "../../../src/adapters/crypto/noble-crypto.ts";
 import { createServerCrypto } from "../../../src/adapters/crypto/server-crypto.ts";
-import { dumpLines } from "../../../src/nara/backup/dump.ts";
 import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
 import type { EventKindName, Payloads } from "../../../src/nara/events/event-kinds.ts";
 import {
@@ -10,6 +9,7 @@ import {
   type SyncEvent,
   signSyncEvent,
 } from "../../../src/nara/events/sync-event.ts";
+import { dumpLines } from "../../../src/nara/sync/dump.ts";
 
 export interface MemoryDump {
   /** JSON lines. */

@@ -4,6 +4,7 @@ import type { DropReason } from "../../base/drops.ts";
 import type { MeshRequest, MeshResponse } from "../../base/mesh-transport.ts";
 import type { Outcome } from "../../base/outcome.ts";
 import type { Clock, Crypto, KeyPair, Ports, Random } from "../../base/ports.ts";
+import { waitAtMost } from "../../base/wait-at-most.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
 import type { Ledger } from "../../ledger/ledger-types.ts";
 import type { Clout } from "../../projections/clout.ts";
@@ -11,10 +12,9 @@ import type { PrintedEvent } from "../../sync/zine.ts";
 import type { Acquaintance } from "../../trust/acquaintances.ts";
 import type { Intake } from "../../trust/intake.ts";
 import type { Keyring } from "../../trust/keyring.ts";
-import type { Postcard } from "../wire/postcard.ts";
-import type { MeshPath } from "../wire/requests.ts";
-import type { Caller } from "../wire/source.ts";
-import type { WorkBudget } from "./work-budget.ts";
+import type { Caller } from "../http.ts";
+import type { MeshPath, Postcard } from "../protocol.ts";
+import type { WorkBudget } from "../work-budget.ts";
 
 export type CreateEndpoint = (parts: EndpointParts) => Endpoint;
 
@@ -136,3 +136,16 @@ export interface EndpointParts extends Pick<Ports, "sharing"> {
     | ((postcard: Postcard, sender: string, isReplay: boolean) => Promise<Outcome<void>>)
     | undefined;
 }
+
+/** Go naras wait 5 s for most answers. */
+const maxLookupMs = 3_000;
+
+/**
+ * Looks up unknown keys while a caller waits for its answer.
+ *
+ * @param names only those whose keys are unknown are looked up
+ */
+export const lookUpKeys = (
+  { clock, lookUpKey }: Pick<EndpointParts, "clock" | "lookUpKey">,
+  names: readonly string[],
+): Promise<void> => waitAtMost(clock, maxLookupMs, Promise.all(names.map(lookUpKey)));

@@ -12,7 +12,7 @@ import { shuffled } from "../../base/shuffled.ts";
 import { seen } from "../../events/seen.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
-import { pinIfConfirmed, relayAsIntroducer } from "../../mesh/key-lookup.ts";
+import { pinIfConfirmed, relayAsIntroducer } from "../../mesh/resolve-key.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
 import { canCall, type Neighbours } from "../../neighbours/reachable.ts";

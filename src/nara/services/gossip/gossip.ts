@@ -21,14 +21,24 @@ import type { MemoryProfile } from "../../identity/memory-mode.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
 import type { ZineExchange } from "../../mesh/endpoints/endpoint.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";
+import { newspaperIntervalS } from "../../neighbours/chattiness.ts";
 import { type Neighbours, reachableNeighbours } from "../../neighbours/reachable.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
 import { createZineContents } from "../../sync/shareable-events.ts";
-import { takeZine } from "../../sync/take-zine.ts";
-import type { PrintedEvent } from "../../sync/zine.ts";
+import { type PrintedEvent, takeZine } from "../../sync/zine.ts";
 import { createDiscovery } from "./discovery.ts";
-import { firstRoundDelayMs, receiverCount, roundPauseMs, trustedReceiverCount } from "./rounds.ts";
-import type { ZineCounts } from "./zine-counts.ts";
+
+/** What the page shows about zines, counted since this nara started. Times are 0 for never. */
+export interface ZineCounts {
+  /** Zines that this nara has sent, counted once for each receiver. */
+  readonly sent: number;
+  /** Zines that this nara has received. */
+  readonly received: number;
+  readonly lastSentAtMs: number;
+  readonly lastReceivedAtMs: number;
+  /** The last tease that this nara first read in a zine, and the nara that sent the zine. */
+  readonly lastTease?: { readonly eventId: string; readonly from: string };
+}
 
 export interface GossipParts {
   readonly neighbours: Neighbours;
@@ -189,4 +199,29 @@ export function createGossip(parts: GossipParts): Gossip {
   });
 
   return { service: gossip, ...forward(gossip, "counts", "zineContents", "countExchange") };
+}
+
+/** Time before the first pause begins. */
+export const firstRoundDelayMs = 30_000;
+
+/** Pause before the next round, the same as between two newspapers. @param chattiness 0–100 */
+export const roundPauseMs = (chattiness: number): number => 1000 * newspaperIntervalS(chattiness);
+
+/** Number of receivers: `min` plus a random whole number below `choices`. */
+const receivers = { min: 3, choices: 3 };
+const receiversWithShortMemory = { min: 1, choices: 2 };
+
+/**
+ * How many of the receivers are trusted: half of them. Half a receiver is rounded up or down by
+ * chance.
+ *
+ * @param fraction random in [0, 1)
+ */
+export const trustedReceiverCount = (receiverCount: number, fraction: number): number =>
+  Math.floor(receiverCount / 2 + fraction);
+
+/** @param fraction random in [0, 1) */
+export function receiverCount(hasShortMemory: boolean, fraction: number): number {
+  const { min, choices } = hasShortMemory ? receiversWithShortMemory : receivers;
+  return min + Math.floor(choices * fraction);
 }

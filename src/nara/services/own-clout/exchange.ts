@@ -2,8 +2,8 @@
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import { jobs, latestFromGuide } from "../recovery/jobs.ts";
-import { answeringPeers, pull } from "../recovery/pull.ts";
+import { jobs, latestFromGuide } from "../history/jobs.ts";
+import { answeringPeers, pull } from "../history/pull.ts";
 
 /** Naras whose keys are requested at once. */
 const maxStrangers = 50;

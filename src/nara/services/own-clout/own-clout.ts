@@ -19,9 +19,15 @@ import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { canCall } from "../../neighbours/reachable.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
 import { maxAnswerDelayMs } from "../presence/howdy-turn.ts";
-import { type CloutPlace, cloutOrder, tenthsOf } from "./clout-order.ts";
 import { exchangeNews, fetchPast } from "./exchange.ts";
-import { causeOf, latestGain, type OwnCloutView } from "./own-clout-view.ts";
+import {
+  type CloutPlace,
+  causeOf,
+  cloutOrder,
+  latestGain,
+  type OwnCloutView,
+  tenthsOf,
+} from "./own-clout-view.ts";
 
 export interface OwnCloutParts {
   readonly isNewborn: boolean;

@@ -17,7 +17,7 @@ import { goString } from "../../codec/go-json.ts";
 import { encodeGo, list, struct, text, type ValueOf } from "../../codec/go-types.ts";
 import { utf8 } from "../../codec/utf8.ts";
 import { stamps } from "../../events/stamps.ts";
-import { type Postcard, postcardHop } from "../../mesh/wire/postcard.ts";
+import { type Postcard, postcardHop } from "../../mesh/protocol.ts";
 import type { Accountable } from "./postcards-view.ts";
 
 export type Hop = ValueOf<typeof postcardHop>;

@@ -4,7 +4,6 @@
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §2). This file sends no messages. Times are monotonic
  * milliseconds.
  */
-
 import { setNewest } from "../../base/bounded-map.ts";
 import { maxFieldBytes, maxPostcardHops, maxStringBytes } from "../../base/limits.ts";
 import { nsPerS } from "../../base/nanoseconds.ts";
@@ -13,7 +12,7 @@ import type { Crypto, KeyPair } from "../../base/ports.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import type { SocialPayload } from "../../events/social.ts";
 import { isValidPeerName } from "../../identity/names.ts";
-import type { Postcard } from "../../mesh/wire/postcard.ts";
+import type { Postcard } from "../../mesh/protocol.ts";
 import { chainFault, hasVisited, hopsOf, isComplete, withHop } from "./chain.ts";
 import type { JourneyNotice } from "./notice.ts";
 

@@ -5,7 +5,6 @@
  * It has no signature of its own, but the last hop, which the originator has signed, covers everything
  * else in it. That hop is verified if the originator's key is known.
  */
-
 import { accept, refuse } from "../../base/outcome.ts";
 import {
   decodeGo,
@@ -16,7 +15,7 @@ import {
   text,
   type ValueOf,
 } from "../../codec/go-types.ts";
-import { type Postcard, postcardHop } from "../../mesh/wire/postcard.ts";
+import { type Postcard, postcardHop } from "../../mesh/protocol.ts";
 import {
   type Behaviour,
   behaviour,

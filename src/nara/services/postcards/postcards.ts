@@ -27,7 +27,7 @@ import { social } from "../../events/social.ts";
 import { type Stamp, stamps } from "../../events/stamps.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
-import type { Postcard } from "../../mesh/wire/postcard.ts";
+import type { Postcard } from "../../mesh/protocol.ts";
 import { isExpectedToStayOnline } from "../../neighbours/neighbour.ts";
 import { canCall } from "../../neighbours/reachable.ts";
 import { forward, type ServiceContext, service } from "../../runtime/service.ts";

@@ -7,7 +7,7 @@
 import type { Clock } from "../../base/ports.ts";
 import { barrioOf, type Cell, cellOf, type LocatedNara, monthAt } from "../../identity/barrio.ts";
 import type { Barrio } from "../../identity/looks.ts";
-import type { RoundTrips } from "../../projections/round-trips.ts";
+import type { RoundTrips } from "../../projections/projections.ts";
 
 export interface BarrioCache {
   /** @returns a function that finds the barrio of a nara, with the grid of this moment */

@@ -1,6 +1,7 @@
 /** Counts why events of an imported file were not remembered. */
-import type { RestoreReport } from "../../../nara/backup/restore.ts";
+
 import type { DropReason } from "../../../nara/base/drops.ts";
+import type { RestoreReport } from "../../../nara/sync/dump.ts";
 import type { DropCount } from "../../../nara/view/view.ts";
 
 /** The most frequent reason first. Includes lines that are not events. */

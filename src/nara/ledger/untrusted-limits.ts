@@ -1,0 +1,121 @@
+/**
+ * The capacity of a ledger counts events. That is not enough against Sybil identities, so three further
+ * limits apply to what untrusted naras can store:
+ *
+ * | limit | why |
+ * |---|---|
+ * | large events | an event with the longest possible texts needs about five times the memory of a usual one |
+ * | checkpoints | any key can request checkpoints about itself, and each needs the memory of up to eight usual events |
+ * | events about one name | many functions read all events about a name, and a flood would make each call take milliseconds |
+ */
+
+import { setNewest } from "../base/bounded-map.ts";
+import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
+import { compareTimes, oldestFirst } from "../events/time-order.ts";
+import type { EventStore } from "./event-store.ts";
+import type { KnownNaras } from "./eviction-queue.ts";
+import { isTrusted, reportersOf, trustAll } from "./ledger-types.ts";
+
+/** With this number of large events, a ledger takes only trusted ones. They need about 1.3 MB. */
+export const maxLargeEvents = 500;
+
+/**
+ * Bytes of memory for the texts of an event that is not large. A social event with four names of 63
+ * ASCII letters has about 280, and so has hearsay with two such names and their ids.
+ */
+const maxUsualBytes = 400;
+
+/** Checkpoints have their own limit. */
+export const isLarge = (event: SyncEvent): boolean =>
+  // Most events are so short that it is not necessary to look at their characters.
+  2 * sumOfTexts(event, lengthOf) > maxUsualBytes &&
+  sumOfTexts(event, bytesOf) > maxUsualBytes &&
+  event.kind !== "checkpoint";
+
+function sumOfTexts(
+  { emitter, emitterId, payload }: SyncEvent,
+  measure: (text: string) => number,
+): number {
+  let sum = measure(emitter) + measure(emitterId);
+  for (const field in payload) {
+    const value: unknown = payload[field as keyof typeof payload];
+    if (typeof value === "string") sum += measure(value);
+  }
+  return sum;
+}
+
+const lengthOf = (text: string): number => text.length;
+
+/** One character outside of ASCII can make the engine store the whole text with two bytes a unit. */
+const bytesOf = (text: string): number => text.length * (/[^ -~]/.test(text) ? 2 : 1);
+
+/** They need up to 4 MB. */
+export const maxCheckpointsOfStrangers = 1000;
+
+/**
+ * @param counts whether this checkpoint is still in the ledger, and its subject is still not trusted
+ * @returns a function to call before such a checkpoint is added. If the limit is reached, it returns
+ * the oldest checkpoint, which the caller must forget
+ */
+export function createCheckpointLimit(
+  counts: (checkpoint: SyncEvent) => boolean,
+): (added: SyncEvent) => SyncEvent | undefined {
+  let kept: SyncEvent[] = [];
+  return (added) => {
+    if (kept.length >= maxCheckpointsOfStrangers) {
+      kept = oldestFirst(kept.filter(counts));
+    }
+    return kept.push(added) > maxCheckpointsOfStrangers ? kept.shift() : undefined;
+  };
+}
+
+/** The limit for one name. It is 1000 in a ledger of the default size. */
+export const maxUntrustedAboutName = (capacity: number): number => Math.max(1000, capacity / 20);
+/** A check reads all events about the name. So it happens only after this many new ones. */
+export const eventsPerCheck = 200;
+/** More than the number of names that can be above their limit together. */
+const maxCountedNames = 100;
+/** The newest events of a reporter, up to this number, are forgotten only after those of newcomers. */
+const keptFirst = { ofTheNameItself: 500, ofNaraThatStayed: 20 };
+
+/**
+ * @returns a function to call before an untrusted event is added. It returns the slots to forget.
+ * These are the oldest events of the reporters that have most, so a flood mostly displaces itself
+ */
+export function createNameLimit(
+  store: EventStore,
+  { tierOf = trustAll }: KnownNaras,
+): (added: SyncEvent, capacity: number) => ReadonlySet<number> {
+  const addedSinceCheck = new Map<string, number>();
+
+  const surplusAbout = (name: string, max: number): readonly number[] => {
+    const counts = new Map<string, number>();
+    return [...store.about(name)]
+      .map((slot) => ({ slot, event: store.eventAt(slot), trust: store.trustAt(slot) }))
+      .filter(({ event, trust }) => !isTrusted(event, trust, tierOf))
+      .sort((one, other) => compareTimes(other.event.tsNs, one.event.tsNs))
+      .map(({ slot, event, trust }) => {
+        const [reporter = ""] = reportersOf(event, trust);
+        const keptOfOther = tierOf(reporter) === "stayed" ? keptFirst.ofNaraThatStayed : 0;
+        const kept = reporter === name ? keptFirst.ofTheNameItself : keptOfOther;
+        // Low ranks are kept. The events of each reporter are counted from 0, or from below 0 if some are kept first.
+        const rank = counts.get(reporter) ?? -kept;
+        counts.set(reporter, rank + 1);
+        return { slot, rank };
+      })
+      .sort((one, other) => one.rank - other.rank)
+      .slice(max)
+      .map(({ slot }) => slot);
+  };
+
+  return (added, capacity) => {
+    const max = maxUntrustedAboutName(capacity);
+    const surplus = [actorOf(added), targetOf(added)].flatMap((name) => {
+      if (name === "" || store.countAbout(name) <= max) return [];
+      const count = (addedSinceCheck.get(name) ?? 0) + 1;
+      setNewest(addedSinceCheck, name, count % eventsPerCheck, maxCountedNames);
+      return count < eventsPerCheck ? [] : surplusAbout(name, max);
+    });
+    return new Set(surplus);
+  };
+}

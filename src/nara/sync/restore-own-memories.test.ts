@@ -1,0 +1,105 @@
+import { expect, test } from "vitest";
+import { chooseCrypto } from "../../adapters/crypto/choose-crypto.ts";
+import { noMesh } from "../../adapters/no-mesh.ts";
+import { utf8 } from "../codec/utf8.ts";
+import { newSyncEvent } from "../events/sync-event.ts";
+import { createIdentity } from "../identity/identity.ts";
+import { bindSoul } from "../identity/soul.ts";
+import { createNara, type Nara } from "../nara.ts";
+import { createAwaitedCrypto } from "../testing/awaited-crypto.ts";
+import { createInMemoryPlaza } from "../testing/in-memory-plaza.ts";
+import { createSeededRandom } from "../testing/seeded-random.ts";
+import { createVirtualClock } from "../testing/virtual-clock.ts";
+import { dumpLines, type RestoreReport, restoreMemories } from "./dump.ts";
+
+const realCrypto = await chooseCrypto(globalThis.crypto.subtle);
+
+/**
+ * Runs a network for 15 minutes, in which alice, bob and carol meet and bob leaves. Returns what
+ * alice remembers.
+ */
+async function runNetwork() {
+  const clock = createVirtualClock();
+  const broker = createInMemoryPlaza({ clock });
+  const crypto = createAwaitedCrypto(realCrypto, clock);
+  const wake = (name: string): Nara =>
+    createNara({
+      identity: createIdentity(bindSoul(utf8(name.padEnd(32, ".")), name), name),
+      ports: {
+        clock,
+        crypto,
+        plaza: broker.plaza,
+        mesh: noMesh,
+        random: createSeededRandom(name),
+        log: () => {},
+      },
+    });
+  const [alice, bob, carol] = [wake("alice"), wake("bob"), wake("carol")];
+  for (const nara of [alice, bob, carol]) clock.beforeNext(() => nara.runtime.settled());
+  for (const nara of [alice, bob, carol]) {
+    nara.start();
+    await clock.pass({ minutes: 3 });
+  }
+  void bob.stop();
+  await clock.pass({ minutes: 6 });
+  return { nowNs: clock.nowNs(), dump: [...dumpLines(alice.memories())], wake };
+}
+
+const restore = (nara: Nara, lines: readonly string[]): Promise<RestoreReport> =>
+  restoreMemories(async function* () {
+    yield* lines;
+  }, nara.remember);
+
+const idOf = (line: string): string => JSON.parse(line).id;
+
+test("a nara that lost its memory restores all events as proven", async () => {
+  const { dump, wake } = await runNetwork();
+  const alice = wake("alice");
+  const report = await restore(alice, dump.toReversed());
+  expect(report).toMatchObject({ lines: dump.length, remembered: dump.length, refused: {} });
+  expect(
+    alice
+      .memories()
+      .map(({ id }) => id)
+      .sort(),
+  ).toEqual(dump.map(idOf).sort());
+  expect(alice.runtime.ledger.vouchedCount()).toBe(0);
+  expect(await restore(alice, dump)).toMatchObject({
+    remembered: 0,
+    refused: { duplicate: dump.length },
+  });
+});
+
+test("from a manipulated dump only the unchanged events are restored", async () => {
+  const { dump, wake } = await runNetwork();
+  const isChau = (line: string) => line.includes('"chau"');
+  const manipulated = dump.map((line) => (isChau(line) ? line.replace('"ts":1', '"ts":10') : line));
+  const count = dump.filter(isChau).length;
+  expect(count).toBeGreaterThan(0);
+  expect(await restore(wake("alice"), manipulated)).toMatchObject({
+    remembered: dump.length - count,
+    bad: {},
+  });
+});
+
+test("unsigned observations are restored as hearsay, and other unsigned events are refused", async () => {
+  const { nowNs, wake } = await runNetwork();
+  const observation = newSyncEvent("observation", nowNs, {
+    observer: "bob",
+    subject: "carol",
+    type: "restart",
+    importance: 3n,
+    start_time: 1_700_000_000n,
+    restart_num: 4n,
+  });
+  const tease = newSyncEvent("social", nowNs, { type: "tease", actor: "bob", target: "carol" });
+  const alice = wake("alice");
+  expect(await restore(alice, [...dumpLines([observation, tease])])).toMatchObject({
+    remembered: 1,
+    refused: { unsigned: 1 },
+  });
+  expect(alice.runtime.ledger.trustOf(observation.id)).toEqual({
+    proof: "vouched",
+    vouchers: ["alice"],
+  });
+});

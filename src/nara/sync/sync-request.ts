@@ -1,0 +1,174 @@
+/**
+ * `POST /events/sync`: reads a request, selects the events and signs the answer
+ * (docs/reference/protocol/events-and-ledger.md §6).
+ *
+ * | mode | events in the answer |
+ * |---|---|
+ * | `sample` | a random sample (sample.ts) |
+ * | `page` | all, page by page |
+ * | `recent` | the latest |
+ * | anything else | every n-th |
+ */
+
+import { maxSyncEvents } from "../base/limits.ts";
+import { type Outcome, refuse } from "../base/outcome.ts";
+import type { Random } from "../base/ports.ts";
+import { decodeGoStream, type ValueOf } from "../codec/go-types.ts";
+import { syncRequest } from "../events/event-messages.ts";
+import type { SyncEvent } from "../events/sync-event.ts";
+import { newestFirst, oldestFirst } from "../events/time-order.ts";
+import { type EventFilter, matcherOf, noFilter } from "./event-filter.ts";
+import type { Author } from "./event-list.ts";
+import { sampleEvents } from "./sample.ts";
+import { type EventPage, type PrintEvent, writeSyncResponse } from "./sync-response.ts";
+
+export interface SyncAnswerer extends Author {
+  readonly nowNs: bigint;
+  readonly random: Pick<Random, "bytes">;
+  /** Prints an event. It may remember the texts. */
+  readonly printEvent: PrintEvent;
+}
+
+/** Number of events in an answer to `recent` if the request contains no valid number (§6). */
+const defaultRecentEvents = 100;
+
+export type SyncRequest = ValueOf<typeof syncRequest>;
+
+/** Reads the body of a request. The refusal is the text of the answer with status 400. */
+export function readSyncRequest(body: string): Outcome<SyncRequest> {
+  const request = decodeGoStream(syncRequest, body);
+  if (!request.ok) return refuse("Invalid JSON");
+  return request.value.from === "" ? refuse("from is required") : request;
+}
+
+/**
+ * Writes the answer to a request.
+ *
+ * @param events all events that may be shared, or at least those that this request needs
+ */
+export function writeSyncAnswer(
+  request: SyncRequest,
+  events: Iterable<SyncEvent>,
+  answerer: SyncAnswerer,
+): string {
+  const page = selectEvents(request, events, answerer);
+  return writeSyncResponse(page, answerer, answerer.nowNs, answerer.printEvent);
+}
+
+function selectEvents(
+  request: SyncRequest,
+  events: Iterable<SyncEvent>,
+  { name: me, nowNs, random }: SyncAnswerer,
+): EventPage {
+  switch (request.mode) {
+    case "sample": {
+      const size = sizeOf(request.sample_size, maxSyncEvents);
+      return singlePage(sampleEvents(events, size, { me, nowNs, random }, request));
+    }
+    case "page":
+      return eventPage(events, request.cursor, sizeOf(request.page_size, maxSyncEvents), request);
+    case "recent":
+      return singlePage(recentEvents(events, recentSize(request), request));
+    default:
+      return singlePage(
+        eventSlice(
+          events,
+          {
+            sinceNs: request.since_time,
+            index: request.slice_index,
+            total: request.slice_total,
+            maxEvents: sizeOf(request.max_events, maxSyncEvents),
+          },
+          request,
+        ),
+      );
+  }
+}
+
+/** Largest number of events in an answer to `recent`. */
+export const recentSize = ({ limit }: Pick<SyncRequest, "limit">): number =>
+  sizeOf(limit, defaultRecentEvents);
+
+/** Returns the default for numbers outside 1 to 5000. */
+const sizeOf = (request: bigint, defaultSize: number): number =>
+  request <= 0n || request > BigInt(maxSyncEvents) ? defaultSize : Number(request);
+
+const singlePage = (events: readonly SyncEvent[]): EventPage => ({ events, nextCursor: "" });
+
+/**
+ * Returns all events page by page, the oldest first, for naras that need all of them: for backups
+ * and checkpoints (docs/reference/protocol/events-and-ledger.md §6).
+ *
+ * Returns the oldest `size` events after the cursor. A cursor is a time. So the page also contains
+ * all other events with the same time as its last one, but at most another {@link maxSyncEvents}.
+ *
+ * @param cursor decimal nanoseconds, as received; invalid texts count as 0
+ */
+export function eventPage(
+  events: Iterable<SyncEvent>,
+  cursor: string,
+  size: number,
+  filter: EventFilter = noFilter,
+): EventPage {
+  const afterNs = parseCursor(cursor);
+  const matches = matcherOf(filter);
+  const remaining: SyncEvent[] = [];
+  for (const event of events) if (event.tsNs > afterNs && matches(event)) remaining.push(event);
+  const sorted = oldestFirst(remaining);
+  const lastNs = sorted[size - 1]?.tsNs;
+  if (lastNs === undefined) return { events: sorted, nextCursor: "" };
+  let end = size;
+  while (sorted[end]?.tsNs === lastNs && end < size + maxSyncEvents) end++;
+  return { events: sorted.slice(0, end), nextCursor: String(lastNs) };
+}
+
+/**
+ * Reads a cursor as Go does: an optional sign and digits, within an int64. Anything else gives 0.
+ */
+export function parseCursor(text: string): bigint {
+  if (!/^[+-]?\d{1,40}$/.test(text)) return 0n;
+  const value = BigInt(text.replace(/^\+/, ""));
+  return BigInt.asIntN(64, value) === value ? value : 0n;
+}
+
+/** Returns the latest events, the newest first (docs/reference/protocol/events-and-ledger.md §6). */
+export function recentEvents(
+  events: Iterable<SyncEvent>,
+  limit: number,
+  filter: EventFilter = noFilter,
+): readonly SyncEvent[] {
+  return newestFirst([...events].filter(matcherOf(filter))).slice(0, limit);
+}
+
+export interface EventSlice {
+  /** Only later events are included; 0 or less means all. */
+  readonly sinceNs: bigint;
+  /** Number of the slice, from 0. Invalid numbers mean the first slice. */
+  readonly index: bigint;
+  /** Number of slices, at least 1. */
+  readonly total: bigint;
+  /** Largest number of events. If there are more, the newest are returned. */
+  readonly maxEvents: number;
+}
+
+/**
+ * The old way to distribute the work among neighbours: each sends every n-th event
+ * (docs/reference/protocol/events-and-ledger.md §6, legacy mode).
+ *
+ * Returns every `total`-th event, beginning with number `index`, the oldest first.
+ */
+export function eventSlice(
+  events: Iterable<SyncEvent>,
+  { sinceNs, index, total, maxEvents }: EventSlice,
+  filter: EventFilter = noFilter,
+): readonly SyncEvent[] {
+  const matches = matcherOf(filter);
+  const chosen: SyncEvent[] = [];
+  for (const event of events) {
+    if ((sinceNs <= 0n || event.tsNs > sinceNs) && matches(event)) chosen.push(event);
+  }
+  const step = Number(total < 1n ? 1n : total);
+  const first = index < 0n || index >= total ? 0 : Number(index);
+  const slice = oldestFirst(chosen).filter((_, at) => at % step === first);
+  return slice.slice(Math.max(0, slice.length - maxEvents));
+}
