@@ -13,15 +13,15 @@ import {
   repeatableImports,
 } from "./scripts/loading-plugins.ts";
 
-/** For src/worker/build-id.ts. */
+/** For src/worker/messaging/messages.ts. */
 const define = { injectedBuildId: computeBuildId() };
 
 /** Writes the names and hashes of all files of the app into the service worker, which stores them. */
 const serviceWorker = VitePWA({
   strategies: "injectManifest",
-  srcDir: "src/worker",
+  srcDir: "src/worker/service-worker",
   filename: "service-worker.ts",
-  // The page registers it (src/worker/app-updates.ts), and public/ has the manifest.
+  // The page registers it (src/worker/page/app-updates.ts), and public/ has the manifest.
   injectRegister: false,
   manifest: false,
   injectManifest: {
@@ -98,7 +98,7 @@ export default defineConfig({
     rolldownOptions: { output: { entryFileNames: "[name].js" } },
   },
   // The development server does not look into workers for their packages.
-  optimizeDeps: { entries: ["index.html", "src/worker/nara-worker.ts"] },
+  optimizeDeps: { entries: ["index.html", "src/worker/host/nara-worker.ts"] },
   server: {
     fs: {
       // Vite's own list, and the souls of the residents.

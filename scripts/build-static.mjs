@@ -17,7 +17,7 @@ if (!(URL.canParse(plaza) && /^wss?:/.test(plaza))) {
   process.exit(1);
 }
 
-// src/worker/static-host.ts reads it.
+// src/worker/base/own-server.ts reads it.
 process.env.VITE_PLAZA_URL = plaza;
 const builder = await createBuilder({ base, build: { outDir: out } });
 if (builder.environments.client) await builder.build(builder.environments.client);

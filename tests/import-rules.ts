@@ -30,13 +30,11 @@ const isPackage = (target: string): boolean => !target.startsWith("src/");
 
 const workerFilesForPages = [
   "src/worker/protocol.ts",
-  "src/worker/connect.ts",
-  "src/worker/app-updates.ts",
-  "src/worker/generated-names.ts",
-  "src/worker/devices/fetch-text.ts",
+  "src/worker/page/connect.ts",
+  "src/worker/page/app-updates.ts",
   "src/worker/handover/run-step.ts",
-  "src/worker/static-host.ts",
-  "src/worker/worker-names.ts",
+  "src/worker/base/own-server.ts",
+  "src/worker/base/worker-names.ts",
 ];
 
 /** Rules that the nara and the page must apply in the same way. They import nothing but types and texts. */
@@ -45,6 +43,8 @@ const naraFilesForPages = [
   "src/nara/base/trend-founder.ts",
   "src/nara/events/quips.ts",
   "src/nara/identity/characters.ts",
+  // Only for the village embed, because it contains the word lists.
+  "src/nara/identity/names.ts",
   "src/nara/view/personal-entries.ts",
   "src/nara/services/friends/limits.ts",
   "src/nara/services/dreams/places.ts",

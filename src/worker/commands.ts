@@ -23,10 +23,10 @@ import type {
   MemoryPage,
   NaraLooks,
 } from "../nara/view/view.ts";
-import { settingChange } from "./settings.ts";
-import type { NamedSoul } from "./soul-store.ts";
-import type { LastVisit } from "./visits.ts";
-import { wholeNumber } from "./whole-number.ts";
+import { wholeNumber } from "./base/whole-number.ts";
+import type { LastVisit } from "./hosted-nara/visits.ts";
+import { settingChange } from "./storage/settings.ts";
+import type { NamedSoul } from "./storage/soul-store.ts";
 
 const nothing = v.object({});
 const nameOfNara = v.object({ name: text });

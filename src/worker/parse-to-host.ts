@@ -3,9 +3,9 @@ import * as v from "valibot";
 import { type Language, textsByLanguage } from "../locales/languages.ts";
 import { maxStringBytes } from "../nara/base/limits.ts";
 import { type Texts, withDetail } from "../nara/base/texts.ts";
+import { wholeNumber } from "./base/whole-number.ts";
 import { commands, type HostCommandName, memoryDump } from "./commands.ts";
 import type { ToHost } from "./protocol.ts";
-import { wholeNumber } from "./whole-number.ts";
 
 export type ParsedMessage =
   | Exclude<ToHost, { type: "command" }>

@@ -24,10 +24,10 @@ import type { Outcome } from "../nara/base/outcome.ts";
 import type { EarlierLife } from "../nara/services/presence/own-state.ts";
 import type { NaraView, NaraViewDelta } from "../nara/view/view-parts.ts";
 import type { CommandInputs, CommandName } from "./commands.ts";
-import type { RestoreError } from "./devices/recovery-cookie.ts";
-import type { KeptPostcard } from "./outbox.ts";
-import type { Settings } from "./settings.ts";
-import type { StorageState } from "./storage.ts";
+import type { KeptPostcard } from "./hosted-nara/outbox.ts";
+import type { RestoreError } from "./storage/recovery-cookie.ts";
+import type { Settings } from "./storage/settings.ts";
+import type { StorageState } from "./storage/storage.ts";
 
 export { compareHands, handIcons, hands } from "../nara/base/hands.ts";
 export { minAbsenceMs } from "../nara/base/limits.ts";
@@ -47,12 +47,11 @@ export { postcardLimit } from "../nara/services/postcards/postcard-text.ts";
 export { maxNoteBytes as longestNoteBytes } from "../nara/services/stash/note-size.ts";
 export { keepsSocial, remembersPostcards } from "../nara/trust/personality-filter.ts";
 export { viewPartOf, withDelta } from "../nara/view/view-parts.ts";
-export { buildId, hostIsEnding } from "./build-id.ts";
 export type * from "./commands.ts";
-export type { MemoryChoice } from "./memory-choice.ts";
-export type { KeptPostcard } from "./outbox.ts";
-export type { SettingChange, Settings } from "./settings.ts";
-export type { StorageState } from "./storage.ts";
+export type { KeptPostcard } from "./hosted-nara/outbox.ts";
+export { buildId, hostIsEnding } from "./messaging/messages.ts";
+export type { MemoryChoice, SettingChange, Settings } from "./storage/settings.ts";
+export type { StorageState } from "./storage/storage.ts";
 
 export type ToHost =
   | {

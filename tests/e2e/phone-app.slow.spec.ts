@@ -108,7 +108,7 @@ test("a visit on the second day offers recovery once", async ({ launchOptions })
   await server.stop();
 });
 
-/** Waits until the browser has stored what the nara knows: after 10 s, or a minute later (src/worker/visits.ts). */
+/** Waits until the browser has stored what the nara knows: after 10 s, or a minute later (src/worker/hosted-nara/visits.ts). */
 async function visitIsStored(page: Page): Promise<void> {
   const isStored = () =>
     new Promise((resolve) => {

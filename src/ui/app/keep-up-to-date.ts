@@ -1,6 +1,6 @@
 /** Updates the page, and carries its drafts and the nara's memories across the reload (docs/explanation/updates.md). */
 import { createEffect, createMemo } from "solid-js";
-import { collectMemories, followUpdates, onBeforeUpdate } from "../../worker/app-updates.ts";
+import { collectMemories, followUpdates, onBeforeUpdate } from "../../worker/page/app-updates.ts";
 import type { PageContext } from "../base/page-context.ts";
 import { createSessionValues } from "../base/page-values.ts";
 

@@ -9,7 +9,7 @@ import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Outcome } from "../../nara/base/outcome.ts";
 import type { CarriedPostcard } from "../../nara/view/view.ts";
 import type { NaraView, ViewPartName } from "../../nara/view/view-parts.ts";
-import type { HostTrouble } from "../../worker/connect.ts";
+import type { HostTrouble } from "../../worker/page/connect.ts";
 import {
   type CommandCall,
   type CommandInputs,
@@ -28,7 +28,7 @@ import { applyMessage, emptyCopy, type HostCopy } from "./host-copy.ts";
 import type { WithKnownLooks } from "./known-looks.ts";
 import { withFriends, withoutHiddenNicknames } from "./with-friends.ts";
 
-/** The connection to the host (src/worker/connect.ts). */
+/** The connection to the host (src/worker/page/connect.ts). */
 export interface NaraConnection {
   post(message: ToHost): void;
   onMessage(listener: (message: ToPage) => void): void;

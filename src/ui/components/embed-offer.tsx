@@ -3,7 +3,7 @@
  * answer other websites, so there it shows nothing.
  */
 import { type ParentProps, Show } from "solid-js";
-import { hasServer } from "../../worker/static-host.ts";
+import { hasServer } from "../../worker/base/own-server.ts";
 import { usePage, useTexts } from "../base/page-context.ts";
 import { CopyButton } from "./copy-button.tsx";
 import { addressOfFrame, embedLine, villageLine, withLanguage } from "./embed-line.ts";

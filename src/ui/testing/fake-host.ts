@@ -2,7 +2,7 @@
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { PlazaView } from "../../nara/view/view.ts";
 import type { NaraViewDelta } from "../../nara/view/view-parts.ts";
-import type { CommandHandlers } from "../../worker/command-handlers.ts";
+import type { CommandHandlers } from "../../worker/host/commands.ts";
 import {
   buildId,
   type CommandCall,

@@ -10,7 +10,7 @@ import type {
   TimelineEntry,
 } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
-import type { CommandHandlers } from "../../worker/command-handlers.ts";
+import type { CommandHandlers } from "../../worker/host/commands.ts";
 
 const newestAtMs = 1_795_000_000_000;
 

@@ -4,12 +4,11 @@ import { createSystemRandom } from "../../adapters/random.ts";
 import { errorMessage } from "../../nara/base/error-message.ts";
 import { refuse } from "../../nara/base/outcome.ts";
 import { recoveryCookiePath } from "../../shared/addresses.ts";
-import { fetchText } from "../devices/fetch-text.ts";
-import { createRecoveryCookie } from "../devices/recovery-cookie.ts";
-import { createIndexedDbValues } from "../key-values.ts";
-import { ownWorker } from "../worker-names.ts";
-import { type HandoverInput, stepHandover } from "./handover.ts";
-import { createOriginData } from "./origin-data.ts";
+import { fetchText } from "../base/own-server.ts";
+import { ownWorker } from "../base/worker-names.ts";
+import { createIndexedDbValues } from "../storage/database.ts";
+import { createRecoveryCookie } from "../storage/recovery-cookie.ts";
+import { createOriginData, type HandoverInput, stepHandover } from "./handover.ts";
 
 declare const self: DedicatedWorkerGlobalScope;
 

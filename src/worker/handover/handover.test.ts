@@ -5,14 +5,17 @@ import { english } from "../../nara/base/texts.ts";
 import { type Identity, mintIdentity } from "../../nara/identity/identity.ts";
 import { createRecord } from "../../nara/user-data/records.ts";
 import { handoverUrl, parseHandoverFragment } from "../../shared/domain-change.ts";
-import type { RestoreError } from "../devices/recovery-cookie.ts";
-import { keepReplaced, namedSoulOf, recentlyReplaced } from "../identities.ts";
-import { parseSettings } from "../settings.ts";
-import { createSoulStore } from "../soul-store.ts";
-import { createHostStorage } from "../storage.ts";
+import type { RestoreError } from "../storage/recovery-cookie.ts";
+import { parseSettings } from "../storage/settings.ts";
+import {
+  createSoulStore,
+  keepReplaced,
+  namedSoulOf,
+  recentlyReplaced,
+} from "../storage/soul-store.ts";
+import { createHostStorage } from "../storage/storage.ts";
 import { createMemoryValues } from "../testing/memory-values.ts";
-import { type HandoverStep, stepHandover } from "./handover.ts";
-import { createOriginData } from "./origin-data.ts";
+import { createOriginData, type HandoverStep, stepHandover } from "./handover.ts";
 
 const [oldUrl, newUrl] = ["https://old.example", "https://new.example"];
 const change = { current: newUrl, retired: [oldUrl] };

@@ -16,10 +16,9 @@ import type {
   CheckpointView,
   MemoryPage,
 } from "../../nara/view/view.ts";
-import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
-import { withDelta } from "../../nara/view/view-parts.ts";
+import { type NaraView, type NaraViewDelta, withDelta } from "../../nara/view/view-parts.ts";
 import { sampleView } from "../../ui/testing/sample-view.ts";
-import type { HostedNara, NaraMaker, StartSettings } from "../hosted-nara.ts";
+import type { HostedNara, NaraMaker, StartSettings } from "../hosted-nara/hosted-nara.ts";
 
 export interface FakeNara {
   /** What the host uses. */

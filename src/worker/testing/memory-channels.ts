@@ -1,5 +1,5 @@
 /** BroadcastChannels in memory, for tabs and workers that can be frozen and ended. */
-import type { Channel, OpenChannel } from "../tab-channels.ts";
+import type { Channel, OpenChannel } from "../messaging/leading-tab.ts";
 
 /** A tab or a worker. */
 export interface Agent {

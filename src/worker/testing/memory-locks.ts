@@ -1,5 +1,5 @@
 /** Exclusive locks in memory, as if several workers shared a profile. */
-import type { Locks, TakeOptions } from "../locks.ts";
+import type { Locks, TakeOptions } from "../base/locks.ts";
 
 /** Holds the lock, or waits for it. */
 interface LockRequest {

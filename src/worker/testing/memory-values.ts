@@ -1,5 +1,5 @@
 /** A key-value store in memory that can be told to fail. */
-import type { Database, KeyValues } from "../key-values.ts";
+import type { Database, KeyValues } from "../storage/database.ts";
 
 export interface MemoryValues extends Database, KeyValues {
   readonly stored: Map<string, unknown>;

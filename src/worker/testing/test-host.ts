@@ -1,15 +1,14 @@
 /** A host with fake naras, fake pages and virtual time. */
 import type { Outcome } from "../../nara/base/outcome.ts";
 import { createVirtualClock, type VirtualClock } from "../../nara/testing/virtual-clock.ts";
+import type { Locks } from "../base/locks.ts";
+import { ownWorker } from "../base/worker-names.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../commands.ts";
-import { noRecoveryCookie, type RecoveryCookie } from "../devices/recovery-cookie.ts";
-import { createHost, type Host } from "../host.ts";
-import { createHostLanguage } from "../host-language.ts";
-import type { Locks } from "../locks.ts";
+import { createHost, createHostLanguage, type Host } from "../host/host.ts";
 import { buildId, type HostState, type ToLink, type ToPage } from "../protocol.ts";
-import { createSoulStore } from "../soul-store.ts";
-import { createHostStorage } from "../storage.ts";
-import { ownWorker } from "../worker-names.ts";
+import { noRecoveryCookie, type RecoveryCookie } from "../storage/recovery-cookie.ts";
+import { createSoulStore } from "../storage/soul-store.ts";
+import { createHostStorage } from "../storage/storage.ts";
 import { createFakeNaras, type FakeNaras } from "./fake-naras.ts";
 import { createMemoryLocks } from "./memory-locks.ts";
 import { createMemoryValues, type MemoryValues } from "./memory-values.ts";

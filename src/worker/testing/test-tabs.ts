@@ -3,12 +3,15 @@
  * virtual.
  */
 
-import type { WorkerPort } from "../host-link.ts";
-import { openLeadingTabWorker } from "../leading-tab.ts";
-import { createOpenLocks } from "../locks.ts";
+import { createOpenLocks } from "../base/locks.ts";
+import { ownWorker } from "../base/worker-names.ts";
+import {
+  acceptOtherTabs,
+  connectToOtherTab,
+  openLeadingTabWorker,
+} from "../messaging/leading-tab.ts";
+import type { WorkerPort } from "../page/host-link.ts";
 import type { ToHost, ToLink, ToPage } from "../protocol.ts";
-import { acceptOtherTabs, connectToOtherTab } from "../tab-channels.ts";
-import { ownWorker } from "../worker-names.ts";
 import { createFakeNaras } from "./fake-naras.ts";
 import { type Agent, createMemoryChannels } from "./memory-channels.ts";
 import { createProfile, createTestHost, isForPage, type TestHost } from "./test-host.ts";

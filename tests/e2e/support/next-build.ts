@@ -13,7 +13,7 @@ import { computeBuildId, integrityOf } from "../../../scripts/loading-plugins.ts
 import { buildFolder } from "./server.ts";
 
 /**
- * Copies the build and changes its id (src/worker/build-id.ts).
+ * Copies the build and changes its id (src/worker/messaging/messages.ts).
  *
  * @returns the new folder. It is inside the project, where the server finds its dependencies.
  */

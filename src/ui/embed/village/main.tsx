@@ -4,8 +4,8 @@
  */
 import { render } from "solid-js/web";
 import { decodeSubject } from "../../../shared/addresses.ts";
-import { connectToHost } from "../../../worker/connect.ts";
-import { guestWorker } from "../../../worker/worker-names.ts";
+import { guestWorker } from "../../../worker/base/worker-names.ts";
+import { connectToHost } from "../../../worker/page/connect.ts";
 import { createPageContext, PageContextProvider } from "../../base/page-context.ts";
 import { translateDocument } from "../../base/page-language.ts";
 import { Part } from "../../components/part.tsx";

@@ -1,10 +1,10 @@
 /** What a reader of a website sees of the naras of the others. Nothing of it is text that somebody wrote, so no nickname. */
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
+import { isGeneratedName, isVillageResidentName } from "../../../nara/identity/names.ts";
 import type { GameResult } from "../../../nara/services/rock-paper-scissors.ts";
 import type { NeighbourView } from "../../../nara/view/view.ts";
 import type { NaraView } from "../../../nara/view/view-parts.ts";
-import { isGeneratedName, isVillageResidentName } from "../../../worker/generated-names.ts";
 import { outdatedAfterMs } from "../../features/scene/scene-queue.ts";
 import { type News, narasIn, sentenceOf } from "../../features/scene/scenes.ts";
 

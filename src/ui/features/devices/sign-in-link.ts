@@ -1,6 +1,6 @@
 /** Links that carry a link code or a recovery key. It is in the fragment, which browsers do not send to the server. */
 import { addressOf } from "../../../shared/addresses.ts";
-import { waitForPendingUpdate } from "../../../worker/app-updates.ts";
+import { waitForPendingUpdate } from "../../../worker/page/app-updates.ts";
 import { basePath, isBehindHash, linkTo } from "../../base/navigation.tsx";
 
 /** @param view `keep` if the nara is the guest of a website */

@@ -3,7 +3,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { Outcome } from "../../../nara/base/outcome.ts";
 import { erasedMarker } from "../../../shared/erasure.ts";
-import { fetchText, type TextResponse } from "../../../worker/devices/fetch-text.ts";
+import { fetchText, type TextResponse } from "../../../worker/base/own-server.ts";
 import type { CommandResults } from "../../../worker/protocol.ts";
 import type { PageContext } from "../../base/page-context.ts";
 

@@ -9,8 +9,7 @@ import {
   parseDomainChange,
 } from "../../../shared/domain-change.ts";
 import { keepTrying } from "../../../shared/keep-trying.ts";
-import { fetchText } from "../../../worker/devices/fetch-text.ts";
-import { hasServer } from "../../../worker/static-host.ts";
+import { fetchText, hasServer } from "../../../worker/base/own-server.ts";
 import { usePage } from "../../base/page-context.ts";
 import { createSessionValues } from "../../base/page-values.ts";
 import { loadOnDemand } from "../../components/on-demand.ts";

@@ -1,6 +1,6 @@
 /** The controls with which a user blocks a nara, or opens the sheet for reporting it. */
 import { type JSX, Match, Show, Switch } from "solid-js";
-import { hasServer } from "../../../worker/static-host.ts";
+import { hasServer } from "../../../worker/base/own-server.ts";
 import { findBlocked, relationTo } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";

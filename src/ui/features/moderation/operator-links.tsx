@@ -1,8 +1,7 @@
 /** The operator's contact and terms of use, for the help. */
 import { createResource, Show } from "solid-js";
 import { type OperatorInfo, operatorPath } from "../../../shared/operator.ts";
-import { fetchText } from "../../../worker/devices/fetch-text.ts";
-import { hasServer } from "../../../worker/static-host.ts";
+import { fetchText, hasServer } from "../../../worker/base/own-server.ts";
 import { useTexts } from "../../base/page-context.ts";
 
 export const OperatorLinks = () => {

@@ -2,7 +2,7 @@
 import { useLocation } from "@solidjs/router";
 import { createResource, createSignal, Show } from "solid-js";
 import type { ReportSelection } from "../../../nara/services/abuse-reports.ts";
-import { hasServer } from "../../../worker/static-host.ts";
+import { hasServer } from "../../../worker/base/own-server.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Dialog } from "../../components/dialog.tsx";

@@ -5,8 +5,8 @@ import { createEffect, createMemo, createSignal, For, on, Show } from "solid-js"
 import { languages } from "../../../locales/catalogue.ts";
 import type { Language } from "../../../locales/languages.ts";
 import { cleanText, excessCharacters } from "../../../nara/codec/written-text.ts";
+import { hasServer } from "../../../worker/base/own-server.ts";
 import { nicknameLimit } from "../../../worker/protocol.ts";
-import { hasServer } from "../../../worker/static-host.ts";
 import { useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { storeLanguage } from "../../base/page-language.ts";

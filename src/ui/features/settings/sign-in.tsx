@@ -1,7 +1,7 @@
 /** "I already have a nara": finds it by a passkey, a recovery link, another device or a backup file. */
 import { createResource, createSignal, Match, onCleanup, onMount, Show, Switch } from "solid-js";
 import type { Outcome } from "../../../nara/base/outcome.ts";
-import { hasServer } from "../../../worker/static-host.ts";
+import { hasServer } from "../../../worker/base/own-server.ts";
 import { useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, type CommandAnswer, createAnswer } from "../../components/answer.tsx";

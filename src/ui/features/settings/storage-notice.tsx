@@ -1,4 +1,4 @@
-/** Says why the nara is not stored, and offers what helps. The states are in src/worker/storage.ts. */
+/** Says why the nara is not stored, and offers what helps. The states are in src/worker/storage/storage.ts. */
 import { createSignal, Show } from "solid-js";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";

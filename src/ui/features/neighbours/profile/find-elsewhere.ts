@@ -1,6 +1,6 @@
 /** Finds out how a nara looks whose status my nara has not received: from the server, or from the last visit. */
 import type { EmbeddedNara } from "../../../../nara/view/view.ts";
-import { hasServer } from "../../../../worker/static-host.ts";
+import { hasServer } from "../../../../worker/base/own-server.ts";
 import type { PageContext } from "../../../base/page-context.ts";
 import { addressOfFrame } from "../../../components/embed-line.ts";
 

@@ -2,7 +2,7 @@
 import { Show } from "solid-js";
 import type { Outcome } from "../../../../nara/base/outcome.ts";
 import type { NeighbourView } from "../../../../nara/view/view.ts";
-import { hasServer } from "../../../../worker/static-host.ts";
+import { hasServer } from "../../../../worker/base/own-server.ts";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Answer, createAnswer } from "../../../components/answer.tsx";
 import { addressOfFrame } from "../../../components/embed-line.ts";

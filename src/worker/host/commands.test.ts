@@ -1,0 +1,133 @@
+import { expect, test } from "vitest";
+import { accept, refuse } from "../../nara/base/outcome.ts";
+import { english } from "../../nara/base/texts.ts";
+import { mintIdentity } from "../../nara/identity/identity.ts";
+import { createIdleNara } from "../../nara/testing/idle-nara.ts";
+import { isHostCommand } from "../parse-to-host.ts";
+import { accepted, ask, createTestHost, visit } from "../testing/test-host.ts";
+
+test("no command of the host hides one of a service", () => {
+  const ofServices = [...createIdleNara().runtime.commands.keys()];
+  expect(ofServices).toContain("play");
+  expect(ofServices.filter(isHostCommand)).toEqual([]);
+});
+
+test("a command that neither the host nor a service has is refused", async () => {
+  const host = createTestHost();
+  const answer = await ask(host, await visit(host), "dance" as "wave", ["fox"]);
+  expect(answer).toEqual(refuse("There is no command “dance”."));
+});
+
+test.each([
+  { state: "empty", hasUserData: false, steps: 0, replaced: 0 },
+  { state: "unsupported", hasUserData: false, steps: 0, replaced: 0 },
+  { state: "empty", hasUserData: false, steps: 1, replaced: 1 },
+  { state: "unsupported", hasUserData: true, steps: 0, replaced: 1 },
+  { state: "offline", hasUserData: false, steps: 0, replaced: 1 },
+] as const)(
+  "signing in discards only an empty newborn: %o",
+  async ({ steps, replaced, ...sync }) => {
+    const host = createTestHost();
+    const page = await visit(host);
+    host.naras
+      .running()
+      .at(-1)
+      ?.change({ sync: { ...sync, isEnabled: true, syncedAtMs: undefined }, plant: { steps } });
+    const { soulText: soul, name } = mintIdentity(new Uint8Array(32).fill(7));
+    expect(await ask(host, page, "sign-in", { soul, name })).toEqual(accept(undefined));
+    expect(await ask(host, page, "replaced-naras", {})).toHaveProperty("value.length", replaced);
+  },
+);
+
+test("a command that fails with an error is answered too", async () => {
+  const host = createTestHost();
+  const answer = await ask(host, await visit(host), "play", ["defect", "rock"]);
+  expect(answer).toEqual(refuse(english.host.error));
+});
+
+test("the answer to a game has its result, or says why there was none", async () => {
+  const host = createTestHost();
+  const page = await visit(host);
+  const played = { name: "fox", mine: "rock", theirs: "scissors", outcome: "won" };
+  expect(await ask(host, page, "play", ["fox", "rock"])).toEqual(accept(played));
+  const refused = refuse("nobody is not here");
+  expect(await ask(host, page, "play", ["nobody", "rock"])).toEqual(refused);
+  expect((await ask(host, page, "play", ["fox", "well" as "rock"])).ok).toBe(false);
+});
+
+test("checkpoints are listed, and a refused proposal says why", async () => {
+  const host = createTestHost();
+  const page = await visit(host);
+  const told = await ask(host, page, "checkpoints", { name: "fox" });
+  expect(told).toMatchObject({ ok: true, value: [{ id: "of fox" }] });
+  expect(await ask(host, page, "checkpoints", { name: "nobody" })).toEqual(accept([]));
+  const refused = refuse("A vote needs 6 neighbours online (currently 0). Try again later.");
+  expect(await ask(host, page, "propose-checkpoint", {})).toEqual(refused);
+});
+
+test("a postcard is sent, or the refusal says why not", async () => {
+  const host = createTestHost();
+  const page = await visit(host);
+  expect(await ask(host, page, "send-postcard", { message: "hello" })).toMatchObject({ ok: true });
+  expect(await ask(host, page, "send-postcard", { message: "" })).toEqual(
+    refuse("there is nothing on it"),
+  );
+  const tooLong = { message: "x".repeat(5000) };
+  expect((await ask(host, page, "send-postcard", tooLong)).ok).toBe(false);
+});
+
+test("a note is written and read, and a refusal says why nobody keeps it", async () => {
+  const host = createTestHost();
+  const page = await visit(host);
+  const none = accept({ note: null, earlier: null });
+  expect(await ask(host, page, "read-note", {})).toEqual(none);
+  expect(await ask(host, page, "write-note", { text: "hello" })).toEqual(accepted);
+  expect(await ask(host, page, "read-note", {})).toMatchObject({
+    value: { note: { text: "hello" } },
+  });
+  expect(await ask(host, page, "write-note", { text: "alone" })).toEqual(refuse("nobody is here"));
+  const tooLong = { text: "x".repeat(8193) };
+  expect((await ask(host, page, "write-note", tooLong)).ok).toBe(false);
+});
+
+test("a page of remembered events must not have the length 0", async () => {
+  const host = createTestHost();
+  const query = { kinds: [], name: "", words: "", cursor: "", limit: 0 };
+  expect((await ask(host, await visit(host), "recall", query)).ok).toBe(false);
+});
+
+test("memories can be read while a slow command runs", async () => {
+  const host = createTestHost();
+  const page = await visit(host);
+  host.naras.first().hang();
+  page.send({ type: "command", id: 1, name: "start-anew", input: {} });
+  const query = { kinds: [], name: "", words: "", cursor: "", limit: 50 };
+  page.send({ type: "command", id: 2, name: "recall", input: query });
+  page.send({ type: "command", id: 3, name: "beliefs", input: { name: "fox", agoMs: 0 } });
+  await host.pass(1);
+  const results = page.received.filter(({ type }) => type === "result");
+  expect(results).toMatchObject([
+    { id: 2, result: { ok: true, value: { cursor: "second", total: 2 } } },
+    { id: 3, result: { ok: true, value: [{ total: 3 }] } },
+  ]);
+});
+
+test("commands that change the nara run one after the other", async () => {
+  const host = createTestHost();
+  const page = await visit(host);
+  const names = ["a1", "b2", "c3"];
+  names.forEach((name, at) => {
+    page.send({ type: "command", id: at, name: "rename", input: { name } });
+  });
+  await host.pass(100);
+  expect(host.naras.running().map((nara) => nara.identity.name)).toEqual(["c3"]);
+  expect(host.naras.all.slice(0, -1).every((nara) => nara.calls.at(-1) === "stop")).toBe(true);
+});
+
+test("a connection that dies during a game is named, not the neighbour", async () => {
+  const host = createTestHost();
+  const page = await visit(host);
+  host.naras.first().loseConnectionAfter(1);
+  const answer = await ask(host, page, "play", ["nobody", "rock"]);
+  expect(answer).toEqual(refuse(english.refusals.notConnected));
+});

@@ -1,0 +1,63 @@
+import { expect, test } from "vitest";
+import type { Language } from "../../locales/languages.ts";
+import { english, withDetail } from "../../nara/base/texts.ts";
+import { hostAcceptance } from "../testing/host-acceptance.ts";
+import {
+  ask,
+  createProfile,
+  createTestHost,
+  hello,
+  stateOf,
+  type TestHost,
+  type TestPage,
+  visit,
+} from "../testing/test-host.ts";
+import { createTestTabs } from "../testing/test-tabs.ts";
+import { createHostLanguage } from "./host.ts";
+
+hostAcceptance("shared", () => createTestHost());
+hostAcceptance("leading-tab", () => createTestTabs());
+hostAcceptance("single-page", () => createTestTabs(createProfile(), { hasWebLocks: false }));
+
+async function visitIn(language: Language, host: TestHost): Promise<TestPage> {
+  const page = host.open();
+  page.send({ ...hello, language });
+  await host.pass(20);
+  return page;
+}
+
+const refusalFor = (page: TestPage, host: TestHost) =>
+  ask(host, page, "inspect-soul", { soul: "", name: "" });
+
+test("a Spanish page gets refusals in Spanish, and a later English one in English", async () => {
+  const host = createTestHost();
+  expect(await refusalFor(await visitIn("es", host), host)).toEqual({
+    ok: false,
+    refusal: "Eso no es un alma: está vacío.",
+  });
+  expect(await refusalFor(await visitIn("en", host), host)).toEqual({
+    ok: false,
+    refusal: "That isn't a soul: it's empty.",
+  });
+  expect(host.naras.all).toHaveLength(1);
+});
+
+test("after a page in another language has come, the other pages get a new state", async () => {
+  const host = createTestHost();
+  const first = await visit(host);
+  const before = first.received.length;
+  const second = host.open();
+  second.send({ ...hello, language: "es" });
+  await host.pass(20);
+  expect(stateOf(second)?.status).toBe("running");
+  expect(first.received.slice(before).map(({ type }) => type)).toEqual(["state"]);
+});
+
+test("a person reads a refusal without its detail, which the log and the library keep", () => {
+  const logged: string[] = [];
+  const texts = createHostLanguage((text) => logged.push(text)).texts();
+  const sentence = "No one took your postcard. Try again in a minute.";
+  expect(withDetail(texts, texts.refusals.notTaken, "server returned 400")).toBe(sentence);
+  expect(logged).toEqual([`${sentence} (server returned 400)`]);
+  expect(withDetail(english, sentence, "server returned 400")).toBe(logged[0]);
+});

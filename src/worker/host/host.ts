@@ -1,0 +1,334 @@
+/**
+ * Connects pages to one nara. It works the same in a SharedWorker, in the worker of one tab and in
+ * tests. Each page gets one snapshot, then at most one delta per frame, and can send commands.
+ *
+ * | what happens | what the host does |
+ * |---|---|
+ * | the first page says hello | starts the nara |
+ * | a page says hello in another language | changes its language, and sends all pages a new snapshot |
+ * | the last page leaves, and the worker outlives it | waits {@link reloadWaitMs}, says chau, closes the worker |
+ * | the last page leaves, and the worker ends with it | says chau immediately |
+ * | the page that owns the worker leaves, and others remain | closes the worker without a chau; another page continues the nara |
+ * | the server's first answer shows that the nara has started with a wrong time | starts the nara again |
+ * | a page of another build, loaded after the host, says hello | tells its pages to reload, says chau and closes |
+ */
+import { bytesToHex } from "@noble/hashes/utils.js";
+import type { ServerTime } from "../../adapters/server-time.ts";
+import { type Language, textsByLanguage } from "../../locales/languages.ts";
+import { refuse } from "../../nara/base/outcome.ts";
+import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import type { CurrentTexts } from "../../nara/base/texts.ts";
+import { mergeDeltas, type NaraViewDelta } from "../../nara/view/view-parts.ts";
+import { parseToHost } from "../parse-to-host.ts";
+import {
+  buildId,
+  type CommandName,
+  hostIsEnding,
+  type NaraCopy,
+  type PagePort,
+  type ToHost,
+} from "../protocol.ts";
+import { createCommandHandler } from "./commands.ts";
+import { createNaraRunner, type NaraRunner, type NaraRunnerParts } from "./nara-runner.ts";
+
+export interface HostParts extends Omit<NaraRunnerParts, "onState" | "onDelta">, HostLanguage {
+  /** How the clock is corrected, if it is. */
+  readonly time?: Pick<ServerTime, "offsetMs" | "onChange">;
+  /** When the worker was loaded, by the clock of the device. */
+  readonly loadedAtMs: number;
+  /** Ends the worker. */
+  close(): void;
+}
+
+export interface Host {
+  connect(port: PagePort): void;
+}
+
+/** A frame of a 60 Hz display, in whole milliseconds. */
+const frameMs = 16;
+/** A page that is reloaded comes back within this time, so the nara does not say chau before. */
+const reloadWaitMs = 3000;
+/** A page that connected but never says hello does not keep the nara alive. */
+const helloTimeoutMs = 10_000;
+/**
+ * A form control shows the view's value as soon as it has the result of its command. Deltas are batched
+ * and would arrive later, so a snapshot is sent before the result of these commands.
+ */
+const formCommands: readonly string[] = [
+  "setPreferences",
+  "setSyncEnabled",
+  "subscribePush",
+  "unsubscribePush",
+] satisfies CommandName[];
+
+interface ConnectedPage {
+  readonly port: PagePort;
+  /** `waiting`: the page gets its snapshot with the next frame. */
+  updates: "nothing" | "waiting" | "everything";
+  /** Stops waiting for the hello or the lock of the page. */
+  stopWatching: Cancel;
+  hasFocus?: boolean;
+}
+
+export function createHost(parts: HostParts): Host {
+  const { clock, locks } = parts;
+  const epoch = bytesToHex(parts.random.bytes(8));
+  const pages = new Set<ConnectedPage>();
+  let seq = 0;
+  let pendingDeltas: NaraViewDelta[] = [];
+  let cancelFrame: Cancel | undefined;
+  let cancelClose: Cancel | undefined;
+  let outlivesPages = false;
+
+  const sendState = (page: ConnectedPage): void => {
+    page.updates = "everything";
+    const clockOffsetMs = parts.time?.offsetMs() ?? 0;
+    page.port.post({ type: "state", epoch, seq, state: runner.state(), clockOffsetMs });
+  };
+
+  const sendFrame = (): void => {
+    cancelFrame = undefined;
+    const deltas = pendingDeltas;
+    pendingDeltas = [];
+    if (deltas.length > 0) {
+      seq += 1;
+      const delta = mergeDeltas(deltas);
+      for (const page of pages) {
+        if (page.updates === "everything") page.port.post({ type: "delta", epoch, seq, delta });
+      }
+    }
+    for (const page of pages) if (page.updates === "waiting") sendState(page);
+  };
+
+  const sendStateToAll = (): void => {
+    pendingDeltas = [];
+    cancelFrame?.();
+    cancelFrame = undefined;
+    seq += 1;
+    for (const page of pages) if (page.updates !== "nothing") sendState(page);
+  };
+
+  const runner = createNaraRunner({
+    ...parts,
+    onDelta: (delta) => {
+      if (pages.size === 0) return;
+      pendingDeltas.push(delta);
+      cancelFrame ??= clock.after(frameMs, sendFrame);
+    },
+    onState: sendStateToAll,
+  });
+
+  parts.time?.onChange(({ isFirstAnswer }) => {
+    sendStateToAll();
+    if (isFirstAnswer && runner.nara().ok) void runner.inTurn(runner.restart);
+  });
+  parts.storage.onState(sendStateToAll);
+
+  const handleCommand = createCommandHandler(runner, parts);
+  const copies = createNaraCopies({
+    clock,
+    runner,
+    receivers: () => (pages.size > 1 ? [...pages].map(({ port }) => port) : []),
+  });
+
+  /** The nara has the focus while any page has it, in whatever order the pages report. */
+  const setFocus = (page: ConnectedPage, hasFocus: boolean) => {
+    page.hasFocus = hasFocus;
+    return handleCommand("setFocused", [[...pages].some((other) => other.hasFocus)]);
+  };
+
+  const removePage = (page: ConnectedPage): void => {
+    page.stopWatching();
+    page.updates = "nothing";
+    if (!pages.delete(page)) return;
+    // A page that crashes cannot report that it has lost the focus.
+    if (page.hasFocus) void setFocus(page, false);
+    if (pages.size > 0) {
+      if (page.port.ownsWorker) parts.close();
+      return;
+    }
+    if (outlivesPages) cancelClose = clock.after(reloadWaitMs, () => void stopAndClose());
+    else void runner.stop();
+  };
+
+  const stopAndClose = async (): Promise<void> => {
+    await runner.stop();
+    if (pages.size === 0) parts.close();
+  };
+
+  const addPage = (page: ConnectedPage): void => {
+    cancelClose?.();
+    cancelClose = undefined;
+    pages.add(page);
+  };
+
+  const receiveHello = (page: ConnectedPage, hello: Extract<ToHost, { type: "hello" }>): void => {
+    const isOtherBuild = hello.protocol !== buildId;
+    // Whichever was loaded later has the build that is served now.
+    if (isOtherBuild && hello.loadedAtMs > parts.loadedAtMs) {
+      yieldToBuild(hello.protocol);
+      return;
+    }
+    page.port.post({ type: "welcome", protocol: buildId, epoch });
+    if (isOtherBuild) {
+      removePage(page);
+      return;
+    }
+    addPage(page);
+    outlivesPages = hello.outlivesPages;
+    page.stopWatching();
+    page.stopWatching = watchPage(page, hello.pageLock);
+    if (parts.chooseLanguage(hello.language)) sendStateToAll();
+    // A page also says hello when it becomes visible.
+    if (runner.nara().ok) void parts.storage.check();
+    runner.start(hello);
+    copies.receiveHello(page.port, hello.copy);
+    if (pendingDeltas.length === 0) sendState(page);
+    else page.updates = "waiting";
+  };
+
+  /** The page holds the lock while it is open, so the host gets the lock when the page is closed. */
+  const watchPage = (page: ConnectedPage, pageLock: string): Cancel => {
+    if (pageLock === "") return () => {};
+    return locks.take(pageLock, (release) => {
+      release();
+      removePage(page);
+    });
+  };
+
+  /** Pages of this build reload. All that have not said hello open a new worker. */
+  const yieldToBuild = (protocol: number): void => {
+    for (const page of pages) {
+      const shownProtocol = page.updates === "nothing" ? hostIsEnding : protocol;
+      page.port.post({ type: "welcome", protocol: shownProtocol, epoch });
+    }
+    pages.clear();
+    void runner.stop();
+    parts.close();
+  };
+
+  const runCommand = async (
+    page: ConnectedPage,
+    id: number,
+    name: string,
+    input: unknown,
+  ): Promise<void> => {
+    try {
+      const result = await (name === "setFocused" && Array.isArray(input)
+        ? setFocus(page, input[0] === true)
+        : handleCommand(name, input));
+      if (formCommands.includes(name)) sendStateToAll();
+      page.port.post({ type: "result", id, result });
+    } catch (error) {
+      page.port.post({ type: "result", id, result: refuse(parts.texts().host.error) });
+      parts.log({ level: "warn", service: "host", text: `${name}: ${String(error)}` });
+    }
+  };
+
+  const receive = (page: ConnectedPage, message: unknown): void => {
+    const parsed = parseToHost(message, buildId, parts.texts());
+    if (parsed === undefined) return;
+    switch (parsed.type) {
+      case "hello":
+        receiveHello(page, parsed);
+        break;
+      case "leaving":
+        removePage(page);
+        break;
+      case "command":
+        void runCommand(page, parsed.id, parsed.name, parsed.input);
+        break;
+      case "bad-command":
+        page.port.post({ type: "result", id: parsed.id, result: refuse(parsed.why) });
+    }
+  };
+
+  return {
+    connect: (port) => {
+      const page: ConnectedPage = { port, updates: "nothing", stopWatching: () => {} };
+      page.stopWatching = clock.after(helloTimeoutMs, () => removePage(page));
+      addPage(page);
+      port.onMessage((message) => receive(page, message));
+      port.post({ type: "started" });
+    },
+  };
+}
+
+export interface NaraCopiesParts {
+  readonly clock: Clock;
+  readonly runner: Pick<NaraRunner, "copy" | "inTurn">;
+  /** No copies are made while there are none. */
+  receivers(): readonly PagePort[];
+}
+
+const periodMs = 60_000;
+/** Copies of a large memory are made less often, so that they take at most half a percent of the time. */
+const pausePerWork = 200;
+
+/**
+ * Gives the pages copies of the nara's life and memories while there are several pages. If the host ends
+ * without notice, the next one gets a copy from a page and continues the nara (docs/explanation/hosts.md).
+ */
+export function createNaraCopies({ clock, runner, receivers }: NaraCopiesParts): {
+  /** To be called after a page said hello. @param copy the one that the page has */
+  receiveHello(page: PagePort, copy: NaraCopy | undefined): void;
+} {
+  let isCopying = false;
+  let latest: NaraCopy | undefined;
+
+  const copyNow = async (): Promise<void> => {
+    const startedMs = clock.monotonicMs();
+    // Waits until the nara has started.
+    await runner.inTurn(async () => {});
+    const copy = await runner.copy();
+    if (copy !== undefined) {
+      latest = copy;
+      for (const page of receivers()) page.post({ type: "copy", copy });
+    }
+    const tookMs = clock.monotonicMs() - startedMs;
+    clock.after(Math.max(periodMs, pausePerWork * tookMs), keepCopying);
+  };
+
+  const keepCopying = (): void => {
+    isCopying = receivers().length > 0;
+    if (isCopying) void copyNow();
+    else latest = undefined;
+  };
+
+  return {
+    receiveHello: (page, copy) => {
+      if (latest !== undefined) page.post({ type: "copy", copy: latest });
+      if (isCopying || receivers().length === 0) return;
+      isCopying = true;
+      if (copy === undefined) {
+        void copyNow();
+        return;
+      }
+      // The nara may still be importing this copy, so a new one would be incomplete.
+      latest = copy;
+      clock.after(periodMs, keepCopying);
+    },
+  };
+}
+
+/** The language of a host and its nara (docs/explanation/texts.md). */
+export interface HostLanguage {
+  readonly texts: CurrentTexts;
+  /** @returns whether the language has changed */
+  chooseLanguage(language: Language): boolean;
+}
+
+/** @param logDetail gets the technical details of refusals, which a person does not see */
+export function createHostLanguage(logDetail: (detail: string) => void): HostLanguage {
+  let chosen: Language = "en";
+  let texts = { ...textsByLanguage[chosen], logDetail };
+  return {
+    texts: () => texts,
+    chooseLanguage(language) {
+      const isChanged = language !== chosen;
+      chosen = language;
+      if (isChanged) texts = { ...textsByLanguage[chosen], logDetail };
+      return isChanged;
+    },
+  };
+}

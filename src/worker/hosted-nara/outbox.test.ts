@@ -1,0 +1,101 @@
+import { expect, test } from "vitest";
+import { createListeners } from "../../nara/base/listeners.ts";
+import { accept, refuse } from "../../nara/base/outcome.ts";
+import { alwaysEnglish } from "../../nara/base/texts.ts";
+import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import type { NaraViewDelta } from "../../nara/view/view-parts.ts";
+import { sampleView } from "../../ui/testing/sample-view.ts";
+import { createMemoryValues } from "../testing/memory-values.ts";
+import { createOutbox } from "./outbox.ts";
+
+/** A nara whose connection and neighbours a test can change. */
+function openPage(clock = createVirtualClock(), values = createMemoryValues(), id = "id") {
+  const sent: string[] = [];
+  const world = { isConnected: false, answer: "comes home" as "comes home" | "none" | "refusal" };
+  const sample = sampleView(3, 1e12);
+  const postcards = () => ({
+    ...sample.postcards,
+    underWay: [],
+    home: (world.answer === "none" ? [] : sent).map((message) => ({
+      id: message,
+      message,
+      sentAtMs: 0,
+      homeAtMs: 0,
+      hops: [],
+    })),
+  });
+  const changes = createListeners<NaraViewDelta>();
+  const nara = {
+    view: () => ({ ...sample, postcards: postcards() }),
+    watch: changes.add,
+    async sendPostcard(message: string) {
+      if (world.answer === "refusal") return refuse("nobody is here");
+      sent.push(message);
+      return accept(message);
+    },
+  };
+  const reachesOthers = async () => world.isConnected;
+  const outbox = createOutbox({
+    nara,
+    identity: { id },
+    values,
+    clock,
+    texts: alwaysEnglish,
+    reachesOthers,
+  });
+  outbox.start();
+  return {
+    outbox,
+    sent,
+    world,
+    clock,
+    values,
+    notify: () => changes.notify({ postcards: postcards() }),
+  };
+}
+
+test("postcards wait for a connection and for neighbours, and are sent once each, also after a restart", async () => {
+  const first = openPage();
+  for (const message of ["one", "two", "one"]) await first.outbox.send(message);
+  await first.clock.advance(600_000);
+  first.outbox.stop();
+  const { outbox, sent, world, clock } = openPage(first.clock, first.values);
+  Object.assign(world, { isConnected: true, answer: "refusal" });
+  await clock.advance(20_000);
+  world.answer = "comes home";
+  await clock.advance(60_000);
+  expect([first.sent, sent, outbox.postcards()]).toEqual([[], ["one", "two"], []]);
+});
+
+test("a postcard that may have arrived is not sent again, and is kept until it comes home", async () => {
+  const { outbox, sent, world, clock, notify } = openPage();
+  Object.assign(world, { isConnected: true, answer: "none" });
+  await outbox.send("one");
+  await clock.advance(600_000);
+  expect([sent, outbox.postcards()]).toMatchObject([["one"], [{ state: "failed" }]]);
+  world.answer = "comes home";
+  notify();
+  await clock.advance(1);
+  expect(outbox.postcards()).toEqual([]);
+});
+
+test("after a rename, unsent postcards are kept, but only the person sends them", async () => {
+  const first = openPage();
+  await first.outbox.send("one");
+  first.outbox.stop();
+  const other = openPage(first.clock, first.values, "other");
+  other.world.isConnected = true;
+  await first.clock.advance(60_000);
+  expect([other.sent, other.outbox.postcards()]).toEqual([
+    [],
+    [{ message: "one", state: "failed" }],
+  ]);
+});
+
+test("invalid postcards and too many are refused, but not those that cannot be stored", async () => {
+  const { outbox, values } = openPage();
+  values.failWith("no space");
+  expect((await outbox.send(" ")).ok).toBe(false);
+  for (let number = 0; number < 11; number++) await outbox.send(`postcard ${number}`);
+  expect(outbox.postcards()).toHaveLength(10);
+});

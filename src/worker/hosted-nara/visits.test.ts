@@ -1,0 +1,132 @@
+import { expect, test } from "vitest";
+import { createVirtualClock, type VirtualClock } from "../../nara/testing/virtual-clock.ts";
+import type { TimelineEntry } from "../../nara/view/view.ts";
+import type { NaraViewDelta } from "../../nara/view/view-parts.ts";
+import { sampleView } from "../../ui/testing/sample-view.ts";
+import { createMemoryValues, type MemoryValues } from "../testing/memory-values.ts";
+import { createVisits } from "./visits.ts";
+
+const minuteMs = 60_000;
+
+/** A nara whose page is opened on a device. */
+function openPage(
+  clock: VirtualClock,
+  values: MemoryValues,
+  { id = "id", state = "open" as "open" | "connecting" } = {},
+) {
+  const caughtUpFromNs: bigint[] = [];
+  const sample = sampleView(7, 1e12);
+  const view = {
+    ...sample,
+    mesh: { ...sample.mesh, trouble: "no relay" },
+    plaza: state === "open" ? sample.plaza : { state, address: "wss://plaza.example", attempt: 1 },
+  };
+  const catchUp = (sinceNs: bigint) => void caughtUpFromNs.push(sinceNs);
+  const watchers = new Set<(delta: NaraViewDelta) => void>();
+  const watch = (watcher: (delta: NaraViewDelta) => void) => {
+    watchers.add(watcher);
+    return () => watchers.delete(watcher);
+  };
+  const addLine = (isMine: boolean, more: Partial<TimelineEntry> = {}): void => {
+    const line = { ...sample.timeline[0]!, isMine, isEvent: false, ...more };
+    view.timeline = [...view.timeline, line];
+    for (const watcher of watchers) watcher({ timeline: [line] });
+  };
+  const nara = { view: () => view, catchUp, watch } as unknown as Parameters<
+    typeof createVisits
+  >[0]["nara"];
+  const visits = createVisits({ nara, identity: { id }, values, clock });
+  visits.start();
+  return { visits, caughtUpFromNs, addLine };
+}
+
+test("the first visit has no last one", async () => {
+  const { visits } = openPage(createVirtualClock(), createMemoryValues());
+  expect(await visits.last()).toBeNull();
+});
+
+test("the next visit knows the neighbours of the last one, and asks for what happened since", async () => {
+  const clock = createVirtualClock();
+  const values = createMemoryValues();
+  const first = openPage(clock, values);
+  await clock.advance(10_000 + 2 * minuteMs);
+  const endedAtMs = Number(clock.nowNs() / 1_000_000n);
+  first.visits.stop();
+  await clock.advance(90 * minuteMs);
+  const { visits, caughtUpFromNs } = openPage(clock, values);
+  const last = await visits.last();
+  expect(last).toMatchObject({ naraId: "id", endedAtMs });
+  expect(last?.neighbours).toHaveLength(sampleView(7, 1e12).neighbours.length);
+  await clock.advance(5 * minuteMs);
+  expect(caughtUpFromNs).toEqual([BigInt(endedAtMs) * 1_000_000n]);
+});
+
+test("later visits know a tease that came just before the browser was closed", async () => {
+  const clock = createVirtualClock();
+  const values = createMemoryValues();
+  const first = openPage(clock, values);
+  await clock.advance(40_000);
+  const tease = { id: "the tease", action: "tease", actor: "fox", target: "me" };
+  first.addLine(true, { ...tease, kind: "social", atMs: 2e12 });
+  await clock.advance(5000);
+  first.visits.stop();
+  openPage(clock, values);
+  await clock.advance(minuteMs);
+  expect((await openPage(clock, values).visits.last())?.news.at(-1)).toMatchObject(tease);
+});
+
+test("the greetings of the first seconds do not replace the last visit", async () => {
+  const clock = createVirtualClock();
+  const values = createMemoryValues();
+  const { addLine } = openPage(clock, values);
+  await clock.advance(3000);
+  addLine(true);
+  expect(await openPage(clock, values).visits.last()).toBeNull();
+});
+
+test("a short visit is remembered, too", async () => {
+  const clock = createVirtualClock();
+  const values = createMemoryValues();
+  const { visits } = openPage(clock, values);
+  await clock.advance(15_000);
+  visits.stop();
+  expect(await openPage(clock, values).visits.last()).toMatchObject({ naraId: "id" });
+});
+
+test("a page that is only reloaded fetches nothing", async () => {
+  const clock = createVirtualClock();
+  const values = createMemoryValues();
+  openPage(clock, values).visits.stop();
+  openPage(clock, values).visits.stop();
+  await clock.advance(2 * minuteMs);
+  const { caughtUpFromNs } = openPage(clock, values);
+  await clock.advance(5000);
+  expect(caughtUpFromNs).toEqual([]);
+});
+
+test("a visit without a connection does not replace the last one", async () => {
+  const clock = createVirtualClock();
+  const values = createMemoryValues();
+  const first = openPage(clock, values);
+  await clock.advance(minuteMs);
+  first.visits.stop();
+  const stored = values.stored.get("last visit");
+  openPage(clock, values, { state: "connecting" });
+  await clock.advance(30 * minuteMs);
+  expect(stored).toBeDefined();
+  expect(values.stored.get("last visit")).toEqual(stored);
+});
+
+test("visits of another nara, broken entries and broken storage count as none", async () => {
+  const clock = createVirtualClock();
+  const values = createMemoryValues();
+  const first = openPage(clock, values);
+  await clock.advance(minuteMs);
+  first.visits.stop();
+  expect(await openPage(clock, values, { id: "other" }).visits.last()).toBeNull();
+  values.stored.set("last visit", { naraId: "id", neighbours: "many" });
+  expect(await openPage(clock, values).visits.last()).toBeNull();
+  values.failWith("no space");
+  expect(await openPage(clock, values).visits.last()).toBeNull();
+  await clock.advance(minuteMs);
+});

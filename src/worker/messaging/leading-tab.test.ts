@@ -1,0 +1,145 @@
+/** Tabs of a browser without SharedWorker: how the nara moves from one to the next. */
+import { expect, test, vi } from "vitest";
+import { newSyncEvent } from "../../nara/events/sync-event.ts";
+import { createHostLink, type HostLink } from "../page/host-link.ts";
+import type { HostState } from "../protocol.ts";
+import { createProfile } from "../testing/test-host.ts";
+import { createTestTabs } from "../testing/test-tabs.ts";
+
+test("when the leading tab closes, the next one continues the nara without a chau", async () => {
+  const { openTab, host } = setUp();
+  const [first, second, third] = [await openTab(), await openTab(), await openTab()];
+  expect(host.workers).toHaveLength(1);
+  host.naras.first().change({ clockSkewMs: 7 });
+  first.link.leave();
+  await host.pass(100);
+  expect(host.workers).toHaveLength(2);
+  expect(host.naras.all.map(({ calls }) => calls)).toEqual([["start"], ["start"]]);
+  const souls = host.naras.all.map(({ identity }) => identity.soulText);
+  expect(souls[1]).toBe(souls[0]);
+  for (const tab of [second, third]) expect(tab.state()).toMatchObject({ status: "running" });
+  expect(second.epoch()).toBe(third.epoch());
+  expect(second.epoch()).not.toBe(first.epoch());
+});
+
+test("the next tab continues with the memories of the latest copy", async () => {
+  const { openTab, host } = setUp();
+  const first = await openTab();
+  const passUntilRestored = async (): Promise<void> => {
+    await host.pass(100);
+    // The code that restores memories is loaded in real time.
+    await vi.dynamicImportSettled();
+    await host.pass(100);
+  };
+  const remember = (at: number) => host.naras.first().hosted.remember([tease(at)]);
+  await remember(1);
+  const second = await openTab();
+  await remember(2);
+  await host.pass(60_000);
+  await remember(3);
+  first.link.leave();
+  await passUntilRestored();
+  expect(host.naras.all.at(-1)?.memories).toEqual([tease(1), tease(2)]);
+  const third = await openTab();
+  second.link.leave();
+  await passUntilRestored();
+  expect(third.state()).toMatchObject({ status: "running" });
+  expect(host.naras.all.at(-1)?.memories).toEqual([tease(1), tease(2)]);
+});
+
+test("a tab that returns from the back/forward cache follows the new leading tab", async () => {
+  const { openTab, host } = setUp();
+  const [first, second] = [await openTab(), await openTab()];
+  first.link.leave();
+  await host.pass(100);
+  first.link.hello();
+  await host.pass(100);
+  expect(first.epoch()).toBe(second.epoch());
+  expect(host.workers).toHaveLength(2);
+});
+
+test("a single tab that returns from the back/forward cache starts its nara again", async () => {
+  const { openTab, host } = setUp();
+  const tab = await openTab();
+  tab.link.leave();
+  await host.pass(100);
+  expect(host.naras.first().calls).toEqual(["start", "stop"]);
+  tab.link.hello();
+  await host.pass(100);
+  expect(host.naras.all.at(-1)?.calls).toEqual(["start"]);
+  expect(tab.state()).toMatchObject({ status: "running" });
+});
+
+test("a visible tab takes the lead from a frozen one, which follows when it is resumed", async () => {
+  const { openTab, host } = setUp();
+  const [first, second] = [await openTab(), await openTab()];
+  const [frozen] = host.workers;
+  frozen?.freeze();
+  second.link.hello();
+  await host.pass(5100);
+  expect(host.workers).toHaveLength(2);
+  frozen?.resume();
+  await host.pass(100);
+  expect(first.epoch()).toBe(second.epoch());
+  await host.pass(3_600_000);
+  expect(host.workers).toHaveLength(2);
+  expect(host.naras.all.map(({ calls }) => calls)).toEqual([["start"], ["start"]]);
+});
+
+test("a nara does not get the memories of another one", async () => {
+  const { openTab, host } = setUp();
+  const [first] = [await openTab(), await openTab()];
+  await host.naras.first().hosted.remember([tease(1)]);
+  await host.pass(60_000);
+  first.link.post({ type: "command", id: 1, name: "start-anew", input: {} });
+  await host.pass(100);
+  first.link.leave();
+  await host.pass(100);
+  expect(host.naras.all).toHaveLength(3);
+  expect(host.naras.all.at(-1)?.memories).toEqual([]);
+});
+
+test("a tab that opens while the leading one still loads its worker gets the same nara", async () => {
+  const { openTab, host } = setUp();
+  const [first, second] = await Promise.all([openTab(), openTab()]);
+  expect(first.epoch()).toBe(second.epoch());
+  expect(host.workers).toHaveLength(1);
+});
+
+const tease = (at: number) =>
+  newSyncEvent("social", BigInt(at), { type: "tease", actor: "alice", target: "bob" });
+
+function setUp() {
+  const profile = createProfile();
+  const host = createTestTabs(profile);
+  let tabs = 0;
+  const openTab = async () => {
+    tabs += 1;
+    const link = createHostLink({
+      clock: profile.clock,
+      locks: profile.locks,
+      origin: "https://nara.example",
+      loadedAtMs: 1000,
+      reload: () => {},
+      pageLock: `page ${tabs}`,
+      bringsNara: false,
+      language: "en",
+      openWorker: host.openPort,
+    });
+    const tab = watch(link);
+    link.hello();
+    await host.pass(100);
+    return tab;
+  };
+  return { host, openTab };
+}
+
+function watch(link: HostLink) {
+  let state: HostState | undefined;
+  let epoch = "";
+  link.onMessage((message) => {
+    if (message.type === "welcome") epoch = message.epoch;
+    if (message.type === "state") state = message.state;
+  });
+  return { link, state: () => state, epoch: () => epoch };
+}

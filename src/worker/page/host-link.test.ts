@@ -1,0 +1,220 @@
+import { expect, test, vi } from "vitest";
+import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { buildId, hostIsEnding, type ToHost, type ToLink, type ToPage } from "../protocol.ts";
+import { createMemoryLocks } from "../testing/memory-locks.ts";
+import { createHostLink, type HostTrouble, type WorkerPort } from "./host-link.ts";
+
+const welcome: ToPage = { type: "welcome", protocol: buildId, epoch: "e1" };
+
+test("a page takes its lock before it says hello, and holds it", async () => {
+  const page = setUp();
+  page.link.hello();
+  expect(page.workers[0]?.said).toEqual([]);
+  await page.clock.settle();
+  expect(page.workers[0]?.said).toEqual([
+    {
+      type: "hello",
+      protocol: buildId,
+      loadedAtMs: 1000,
+      pageLock: "page 1",
+      bringsNara: false,
+      language: "en",
+      outlivesPages: true,
+      origin: "https://nara.example",
+    },
+  ]);
+  expect(await page.locks.tryTake("page 1")).toBeUndefined();
+});
+
+test("without Web Locks the hello has no lock", async () => {
+  const page = setUp({ hasLocks: false });
+  page.link.hello();
+  await page.clock.settle();
+  expect(page.workers[0]?.said).toMatchObject([{ type: "hello", pageLock: "" }]);
+});
+
+test("a page does not say hello again before the welcome", async () => {
+  const page = setUp();
+  page.link.hello();
+  page.link.hello();
+  await page.clock.settle();
+  page.link.hello();
+  expect(page.workers[0]?.said).toHaveLength(1);
+  page.workers[0]?.tell(welcome);
+  page.link.hello();
+  expect(page.workers[0]?.said.map(({ type }) => type)).toEqual(["hello", "hello"]);
+  expect(page.workers).toHaveLength(1);
+});
+
+test("messages are passed on in both directions", async () => {
+  const page = setUp();
+  page.link.hello();
+  await page.clock.settle();
+  const result: ToPage = { type: "result", id: 1, result: { ok: true, value: undefined } };
+  page.workers[0]?.tell(welcome);
+  page.workers[0]?.tell(result);
+  expect(page.heard).toEqual([welcome, result]);
+  page.link.post({ type: "command", id: 1, name: "export-soul", input: {} });
+  expect(page.workers[0]?.said.at(-1)).toMatchObject({ type: "command", id: 1 });
+});
+
+test("a page that closes says so and releases its lock, and says hello when it comes back", async () => {
+  const page = setUp();
+  page.link.hello();
+  await page.clock.settle();
+  page.workers[0]?.tell(welcome);
+  page.link.leave();
+  expect(page.workers[0]?.said.at(-1)).toEqual({ type: "leaving" });
+  const release = await page.locks.tryTake("page 1");
+  release?.();
+  expect(release).toBeDefined();
+  // The worker may have ended in the meantime.
+  page.link.hello();
+  await page.clock.settle();
+  expect(page.workers[0]).toMatchObject({ closed: true });
+  expect(page.workers[1]?.said).toMatchObject([{ type: "hello", pageLock: "page 1" }]);
+});
+
+test("a page that closes before it has its lock never says hello", async () => {
+  const page = setUp();
+  page.link.hello();
+  page.link.leave();
+  await page.clock.pass({ minutes: 5 });
+  expect(page.workers[0]?.said).toEqual([{ type: "leaving" }]);
+  expect(await page.locks.tryTake("page 1")).toBeDefined();
+});
+
+test("the worker is opened again, with growing timeouts, until it answers", async () => {
+  const page = setUp();
+  page.link.hello();
+  await page.clock.advance(4999);
+  expect(page.workers).toHaveLength(1);
+  await page.clock.advance(1);
+  expect(page.workers).toHaveLength(2);
+  expect(page.workers[0]).toMatchObject({ closed: true });
+  expect(page.workers[0]?.said.at(-1)).toEqual({ type: "leaving" });
+  expect(page.troubles.map((trouble) => trouble?.type)).toEqual(["silent"]);
+  await page.clock.advance(9999);
+  expect(page.workers).toHaveLength(2);
+  await page.clock.advance(1);
+  expect(page.workers).toHaveLength(3);
+  page.workers[0]?.tell(welcome);
+  expect(page.heard).toEqual([]);
+  page.workers[2]?.tell(welcome);
+  expect(page.heard).toEqual([welcome]);
+  expect(page.troubles.at(-1)).toBeUndefined();
+  await page.clock.pass({ hours: 1 });
+  expect(page.workers).toHaveLength(3);
+});
+
+test("a worker that cannot be loaded is reported and opened again", async () => {
+  const page = setUp();
+  page.link.hello();
+  page.workers[0]?.fail();
+  expect(page.troubles).toEqual([{ type: "unreachable" }]);
+  await page.clock.advance(5000);
+  page.workers[1]?.tell(welcome);
+  expect(page.troubles.at(-1)).toBeUndefined();
+});
+
+test("when an outdated host ends, the page says hello to the next one", async () => {
+  const page = setUp();
+  page.link.hello();
+  await page.clock.settle();
+  page.workers[0]?.tell({ ...welcome, protocol: hostIsEnding });
+  expect(page.heard).toEqual([]);
+  expect(page.troubles.map((trouble) => trouble?.type)).toEqual(["outdated"]);
+  await page.clock.advance(500);
+  expect(page.workers[1]?.said).toMatchObject([{ type: "hello" }]);
+  page.workers[1]?.tell(welcome);
+  expect(page.heard).toEqual([welcome]);
+});
+
+test("when the browser restarts the worker, the page says hello to the new one, with its copy of the nara", async () => {
+  const page = setUp();
+  const life = { startTimeS: 1, restarts: 0, lastRestartS: 1, totalUptimeS: 0 };
+  const copy = { naraId: "n1", life, memories: new Blob(["events"]) };
+  page.link.hello();
+  await page.clock.settle();
+  page.workers[0]?.tell({ type: "started" });
+  page.workers[0]?.tell(welcome);
+  page.workers[0]?.tell({ type: "copy", copy });
+  expect(page.workers[0]?.said).toHaveLength(1);
+  page.workers[0]?.tell({ type: "started" });
+  expect(page.workers[0]?.said.at(-1)).toMatchObject({ type: "hello", copy });
+  expect(page.heard).toEqual([welcome]);
+});
+
+test("a page in the back/forward cache does not say hello to a new worker", async () => {
+  const page = setUp();
+  page.link.hello();
+  await page.clock.settle();
+  page.workers[0]?.tell({ type: "started" });
+  page.link.leave();
+  page.workers[0]?.tell({ type: "started" });
+  expect(page.workers[0]?.said.at(-1)).toEqual({ type: "leaving" });
+});
+
+test("the page reloads when a host of another build stays", async () => {
+  const page = setUp();
+  page.link.hello();
+  await page.clock.settle();
+  page.workers[0]?.tell({ ...welcome, protocol: buildId + 1 });
+  expect(page.heard).toEqual([]);
+  expect(page.reload).toHaveBeenCalledOnce();
+});
+
+interface FakeWorker {
+  readonly said: readonly ToHost[];
+  closed: boolean;
+  tell(message: ToLink): void;
+  fail(): void;
+}
+
+function setUp({ hasLocks = true } = {}) {
+  const clock = createVirtualClock();
+  const workers: FakeWorker[] = [];
+  const heard: ToPage[] = [];
+  const troubles: (HostTrouble | undefined)[] = [];
+  const locks = createMemoryLocks();
+  const openWorker = (): WorkerPort => {
+    const said: ToHost[] = [];
+    let hear: ((message: ToLink) => void) | undefined;
+    let hearFault: (() => void) | undefined;
+    const fake: FakeWorker = {
+      said,
+      closed: false,
+      tell: (message) => hear?.(message),
+      fail: () => hearFault?.(),
+    };
+    workers.push(fake);
+    return {
+      outlivesPages: true,
+      post: (message) => said.push(message),
+      onMessage: (listener) => {
+        hear = listener;
+      },
+      onError: (listener) => {
+        hearFault = listener;
+      },
+      close: () => {
+        fake.closed = true;
+      },
+    };
+  };
+  const reload = vi.fn();
+  const link = createHostLink({
+    reload,
+    loadedAtMs: 1000,
+    clock,
+    locks: hasLocks ? locks : undefined,
+    origin: "https://nara.example",
+    pageLock: "page 1",
+    bringsNara: false,
+    language: "en",
+    openWorker,
+  });
+  link.onMessage((message) => heard.push(message));
+  link.onTrouble((trouble) => troubles.push(trouble));
+  return { clock, locks, workers, heard, troubles, link, reload };
+}

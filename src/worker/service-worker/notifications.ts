@@ -1,0 +1,108 @@
+/** The part of the service worker that shows what the server has pushed, and opens it after a tap. */
+
+import { createSystemClock } from "../../adapters/clock.ts";
+import { notifications as en } from "../../locales/en/notifications.ts";
+import { notifications as es } from "../../locales/es/notifications.ts";
+import { firstLanguageIn } from "../../locales/language-tags.ts";
+import type { Language } from "../../locales/languages.ts";
+import { alwaysEnglish } from "../../nara/base/texts.ts";
+import { isBlocked, listFriends } from "../../nara/services/friends/contacts.ts";
+import { indexConversations } from "../../nara/services/friends/conversations.ts";
+import type { NaraCard } from "../../nara/services/friends/mail.ts";
+import { createUserData } from "../../nara/user-data/user-data.ts";
+import { addressOf } from "../../shared/addresses.ts";
+import type { PushPayload } from "../../shared/push.ts";
+import { numberedName, shortName } from "../../shared/short-name.ts";
+import { ownWorker } from "../base/worker-names.ts";
+import { createIndexedDbValues, type Database } from "../storage/database.ts";
+
+const textsIn = { en, es } satisfies Record<Language, typeof en>;
+
+export function showNotifications(worker: ServiceWorkerGlobalScope): void {
+  const { clients, registration } = worker;
+  const database = createIndexedDbValues(ownWorker);
+
+  const openPages = async (): Promise<readonly WindowClient[]> =>
+    (await clients.matchAll({ type: "window" })).filter((page) => page.frameType === "top-level");
+
+  const show = async (payload: PushPayload): Promise<void> => {
+    if ((await openPages()).some((page) => page.focused)) return;
+    const { notice, from, toKey, language } = payload;
+    const friends = await readFriends(database, toKey);
+    const name = nameOf(from, friends);
+    const lang = firstLanguageIn(textsIn, [language]);
+    const { titles, bodies } = textsIn[lang];
+    const icon = "install/icon-192.png";
+    await registration.showNotification(titles[notice](name), {
+      body: bodies[notice],
+      lang,
+      icon,
+      data: payload,
+    });
+    if (notice !== "letter") return;
+    // A notification stands for a letter that the nara has not fetched, unless its sender has unread ones.
+    const unfetched = (await registration.getNotifications())
+      .map(({ data }): PushPayload => data)
+      .filter(
+        (shown) =>
+          shown.notice === "letter" && !friends.find(({ key }) => key === shown.from.key)?.unread,
+      );
+    await navigator.setAppBadge?.(
+      friends.reduce((sum, { unread }) => sum + unread, unfetched.length),
+    );
+  };
+
+  const open = async (payload: PushPayload): Promise<void> => {
+    const path = pathOf(payload);
+    const [page] = await openPages();
+    if (page === undefined) return void (await clients.openWindow(`.${path}`));
+    // The page changes its view itself. Loading it again would lose what the person has typed.
+    page.postMessage(path);
+    await page.focus();
+  };
+
+  worker.addEventListener("push", (event) => {
+    if (event.data !== null) event.waitUntil(show(event.data.json()));
+  });
+  worker.addEventListener("notificationclick", (event) => {
+    event.notification.close();
+    event.waitUntil(open(event.notification.data));
+  });
+}
+
+/** The unblocked friends, each with its number of unread letters. Empty if the database cannot be read. */
+async function readFriends(database: Database, publicKey: string) {
+  const userData = createUserData({
+    publicKey,
+    device: {
+      list: async (prefix) =>
+        (await database.list(prefix)).map(([key, value]) => [key, String(value)] as const),
+      write: () => Promise.reject(new Error("the service worker only reads user data")),
+    },
+    clock: createSystemClock(),
+    texts: alwaysEnglish,
+    warn() {},
+  });
+  const conversations = indexConversations(userData);
+  if (!(await userData.load()).ok) return [];
+  return listFriends(userData)
+    .filter(({ card }) => !isBlocked(userData, card.key))
+    .map(({ card }) => ({
+      ...card,
+      unread: [...conversations.with(card.key).unread].filter(
+        ({ content }) => content.type === "letter",
+      ).length,
+    }));
+}
+
+/** Only a friend gets a nickname or a short name, because a stranger could choose either to pass for one. */
+function nameOf({ key, name }: PushPayload["from"], friends: readonly NaraCard[]): string {
+  const friend = friends.find((card) => card.key === key);
+  const namesakes = friends.filter((card) => shortName(card.name) === shortName(name));
+  return friend?.nickname || (friend && namesakes.length === 1 ? shortName : numberedName)(name);
+}
+
+const pathOf = ({ notice, from }: PushPayload): string =>
+  notice === "letter"
+    ? addressOf("letters", from.key ?? from.name)
+    : addressOf("nara", from.key ?? from.name);
