@@ -4,7 +4,7 @@
  */
 import { WebSocket } from "ws";
 import { createSystemClock } from "../src/adapters/clock.ts";
-import { chooseCrypto } from "../src/adapters/crypto/choose-crypto.ts";
+import { chooseCrypto } from "../src/adapters/crypto/web-crypto.ts";
 import { createTunnelClient } from "../src/adapters/mesh/tunnel-client.ts";
 import { createWebSocketPlaza } from "../src/adapters/plaza/mqtt-web-socket.ts";
 import { createSystemRandom } from "../src/adapters/random.ts";

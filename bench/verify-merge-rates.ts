@@ -3,8 +3,8 @@
  * and merged, next to WebCrypto verifying the same signatures and nothing else.
  */
 import { createSystemClock } from "../src/adapters/clock.ts";
-import { chooseCrypto } from "../src/adapters/crypto/choose-crypto.ts";
 import { createNobleCrypto } from "../src/adapters/crypto/noble-crypto.ts";
+import { chooseCrypto } from "../src/adapters/crypto/web-crypto.ts";
 import { maxSyncEvents } from "../src/nara/base/limits.ts";
 import type { Crypto } from "../src/nara/base/ports.ts";
 import { encodeBase64 } from "../src/nara/codec/base64.ts";

@@ -7,8 +7,7 @@ import type { MeshRequest, MeshResponse } from "../src/nara/base/mesh-transport.
 import { nsOfMs, nsOfS } from "../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../src/nara/codec/utf8.ts";
-import { chauPayload } from "../src/nara/events/chau.ts";
-import { heyTherePayload, heyThereTopic } from "../src/nara/events/hey-there.ts";
+import { chauPayload, heyTherePayload, heyThereTopic } from "../src/nara/events/presence.ts";
 import { evidencePayload } from "../src/nara/events/social.ts";
 import {
   encodeSyncEvent,

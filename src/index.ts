@@ -1,6 +1,6 @@
 /** A nara for other programs. It runs in a page, in a worker and in Node (docs/tutorials/library.md). */
 import { createSystemClock } from "./adapters/clock.ts";
-import { chooseCrypto } from "./adapters/crypto/choose-crypto.ts";
+import { chooseCrypto } from "./adapters/crypto/web-crypto.ts";
 import { createSystemRandom } from "./adapters/random.ts";
 import { connectToServer, socketUrl } from "./adapters/server-connection.ts";
 import type { DeviceStore } from "./nara/base/device-store.ts";

@@ -5,19 +5,21 @@ import { describe, expect, test } from "vitest";
 import { createNobleCrypto } from "../src/adapters/crypto/noble-crypto.ts";
 import { encodeBase64 } from "../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../src/nara/codec/utf8.ts";
-import { type EventKindName, eventKinds, type Payloads } from "../src/nara/events/event-kinds.ts";
 import {
   contentOf,
   decodeSyncEvent,
+  type EventKindName,
   encodeSyncEvent,
   eventId,
+  eventKinds,
   newSyncEvent,
+  type Payloads,
   type SyncEvent,
   signSyncEvent,
 } from "../src/nara/events/sync-event.ts";
 import { noLife } from "../src/nara/neighbours/life-record.ts";
 import { zeroStatus } from "../src/nara/neighbours/status.ts";
-import type { Draft, Message } from "../src/nara/runtime/message.ts";
+import type { Draft, Message } from "../src/nara/runtime/behaviour.ts";
 import { service } from "../src/nara/runtime/service.ts";
 import { howdy } from "../src/nara/services/presence/messages.ts";
 import { createMockRuntime } from "../src/nara/testing/mock-runtime.ts";

@@ -2,12 +2,11 @@
 import type { Cancel } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
-import { chauPayload } from "../../src/nara/events/chau.ts";
-import { eventKinds } from "../../src/nara/events/event-kinds.ts";
-import { heyTherePayload } from "../../src/nara/events/hey-there.ts";
+import { chauPayload, heyTherePayload } from "../../src/nara/events/presence.ts";
 import { evidencePayload } from "../../src/nara/events/social.ts";
 import {
   encodeSyncEvent,
+  eventKinds,
   kindOf,
   newSyncEvent,
   type SyncEvent,
@@ -18,10 +17,10 @@ import { newspaperIntervalS } from "../../src/nara/neighbours/chattiness.ts";
 import { evidenceDelayMs } from "../../src/nara/neighbours/evidence.ts";
 import { lifeRecordOf } from "../../src/nara/neighbours/life-record.ts";
 import { type NaraStatus, zeroStatus } from "../../src/nara/neighbours/status.ts";
-import { peerTopic } from "../../src/nara/runtime/peer-topic.ts";
 import {
   createPlazaConnection,
   type PlazaConnection,
+  peerTopic,
 } from "../../src/nara/runtime/plaza-connection.ts";
 import {
   chooseNeighbours,

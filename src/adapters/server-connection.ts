@@ -1,5 +1,6 @@
 /** Connects a nara to a server: to its relay, and to its plaza or another one. */
 
+import type { MeshTransport } from "../nara/base/mesh-transport.ts";
 import type {
   Cancel,
   Clock,
@@ -12,13 +13,13 @@ import type {
 import type { ServerApi } from "../nara/base/server-api.ts";
 import type { CurrentTexts } from "../nara/base/texts.ts";
 import { waitAtMost } from "../nara/base/wait-at-most.ts";
+import { utf8 } from "../nara/codec/utf8.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
 import { createTunnelClient, type TunnelClient } from "./mesh/tunnel-client.ts";
 import { noMesh } from "./no-mesh.ts";
-import { withNewClientIds } from "./plaza/client-ids.ts";
+import { withNewClientIds } from "./plaza/mqtt-plaza.ts";
 import { createWebSocketPlaza } from "./plaza/mqtt-web-socket.ts";
-import { connectOnWebsite } from "./plaza/village-connection.ts";
 
 export interface ServerConnectionParts extends Pick<Ports, "clock" | "random"> {
   readonly identity: Identity;
@@ -208,4 +209,28 @@ export function socketUrl(path: string, origin: string): string {
   const url = new URL(path, origin);
   url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
   return url.href;
+}
+
+/** Nobody receives these messages. Each is a chau event, or empty to withdraw the earlier one. */
+export const keptChauTopic = "chau";
+
+/**
+ * A village has no relay. So a nara leaves its chau with the plaza of the village, which publishes it if the
+ * nara disappears (docs/explanation/hosts.md).
+ */
+export function connectOnWebsite<Mesh extends MeshTransport>(
+  plaza: Plaza,
+  mesh: Mesh,
+): { readonly plaza: Plaza; readonly mesh: Mesh } {
+  let link: PlazaLink | undefined;
+  return {
+    plaza: {
+      ...plaza,
+      connect: (attempt) => {
+        link = plaza.connect(attempt);
+        return link;
+      },
+    },
+    mesh: { ...mesh, leaveChau: (event: string) => link?.publish(keptChauTopic, utf8(event), 0) },
+  };
 }

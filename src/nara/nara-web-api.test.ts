@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { chooseCrypto } from "../adapters/crypto/choose-crypto.ts";
+import { chooseCrypto } from "../adapters/crypto/web-crypto.ts";
 import type { MeshResponse } from "./base/mesh-transport.ts";
 import { secondsOf } from "./base/nanoseconds.ts";
 import { encodeBase64 } from "./codec/base64.ts";

@@ -12,7 +12,7 @@ import { type Outcome, refuse } from "./base/outcome.ts";
 import type { Cancel, Ports } from "./base/ports.ts";
 import { alwaysEnglish, type CurrentTexts } from "./base/texts.ts";
 import { encodeBase64 } from "./codec/base64.ts";
-import { withKnownId } from "./events/unsigned-fields.ts";
+import { withKnownId } from "./events/sync-event.ts";
 import { type HostInfo, unknownHost } from "./identity/host.ts";
 import type { Identity } from "./identity/identity.ts";
 import { type Manners, openManners } from "./identity/manners.ts";

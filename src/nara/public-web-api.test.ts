@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { chooseCrypto } from "../adapters/crypto/choose-crypto.ts";
+import { chooseCrypto } from "../adapters/crypto/web-crypto.ts";
 import { createIdentity } from "./identity/identity.ts";
 import { bindSoul } from "./identity/soul.ts";
 import { createNara } from "./nara.ts";

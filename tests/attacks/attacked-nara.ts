@@ -7,13 +7,17 @@ import type { TierOf } from "../../src/nara/base/tiers.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { attestationText, type CheckpointPayload } from "../../src/nara/events/checkpoint.ts";
-import type { EventKindName, Payloads } from "../../src/nara/events/event-kinds.ts";
-import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
+import {
+  type EventKindName,
+  newSyncEvent,
+  type Payloads,
+  type SyncEvent,
+  signSyncEvent,
+} from "../../src/nara/events/sync-event.ts";
 import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
-import { createEventGate } from "../../src/nara/trust/gate.ts";
+import { createEventGate, type IntakeSource } from "../../src/nara/trust/gate.ts";
 import { createIntake } from "../../src/nara/trust/intake.ts";
-import type { IntakeSource } from "../../src/nara/trust/judgement.ts";
 import { createKeyring, type Keyring } from "../../src/nara/trust/keyring.ts";
 import type { Personality } from "../../src/nara/view/view.ts";
 

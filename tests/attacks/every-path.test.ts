@@ -8,8 +8,7 @@ import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import type { DropReason } from "../../src/nara/base/drops.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
-import { chau } from "../../src/nara/events/chau.ts";
-import { heyThere } from "../../src/nara/events/hey-there.ts";
+import { chau, heyThere } from "../../src/nara/events/presence.ts";
 import { social } from "../../src/nara/events/social.ts";
 import {
   encodeSyncEvent,

@@ -7,7 +7,7 @@ import { maxFieldBytes } from "../../src/nara/base/limits.ts";
 import type { KeyPair } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
-import { heyThereTopic } from "../../src/nara/events/hey-there.ts";
+import { heyThereTopic } from "../../src/nara/events/presence.ts";
 import {
   decodeSyncEvent,
   encodeSyncEvent,

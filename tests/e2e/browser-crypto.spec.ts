@@ -22,10 +22,10 @@ for (const kind of ["web-crypto", "noble"] as const) {
   test(`${kind} in this browser verifies and signs like Go`, async ({ page }) => {
     const answer = await page.evaluate(
       async ([kind, cases]) => {
-        const path = "/src/adapters/crypto/choose-crypto.ts";
+        const path = "/src/adapters/crypto/web-crypto.ts";
         const { chooseCrypto } = (await import(
           path
-        )) as typeof import("../../src/adapters/crypto/choose-crypto.ts");
+        )) as typeof import("../../src/adapters/crypto/web-crypto.ts");
         const crypto = await chooseCrypto(kind === "noble" ? undefined : globalThis.crypto.subtle);
         const bytes = (hex: string): Uint8Array =>
           Uint8Array.from(hex.match(/../g) ?? [], (byte) => Number.parseInt(byte, 16));

@@ -5,7 +5,7 @@ import * as englishLines from "../../src/locales/en/resident-lines.ts";
 import * as spanishLines from "../../src/locales/es/resident-lines.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { accept } from "../../src/nara/base/outcome.ts";
-import { topicsByCharacter } from "../../src/nara/events/tease-topics.ts";
+import { topicsByCharacter } from "../../src/nara/events/social.ts";
 import { characters } from "../../src/nara/identity/characters.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import type { Personality } from "../../src/nara/identity/looks.ts";

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import type { Plaza } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
-import { heyThereTopic } from "../../src/nara/events/hey-there.ts";
+import { heyThereTopic } from "../../src/nara/events/presence.ts";
 import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { unknownHost } from "../../src/nara/identity/host.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";

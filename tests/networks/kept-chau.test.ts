@@ -1,7 +1,7 @@
 /** The relay publishes the chau of a nara that disappears (docs/explanation/hosts.md). */
 import { expect, test } from "vitest";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
-import { chauTopic } from "../../src/nara/events/chau.ts";
+import { chauTopic } from "../../src/nara/events/presence.ts";
 import { decodeSyncEvent, mentionsOf } from "../../src/nara/events/sync-event.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createNetwork, onlineStates } from "../support/network.ts";

@@ -13,7 +13,7 @@ import { createDumpReader, dumpLines } from "../../src/nara/sync/dump.ts";
 import { readSyncResponse, writeSyncResponse } from "../../src/nara/sync/sync-response.ts";
 import { readZine } from "../../src/nara/sync/zine.ts";
 import { runAtOnce, writeImportRequest, zineText } from "../../src/nara/testing/event-lists.ts";
-import type { IntakeSource } from "../../src/nara/trust/judgement.ts";
+import type { IntakeSource } from "../../src/nara/trust/gate.ts";
 import {
   type AttackedNara,
   alice,

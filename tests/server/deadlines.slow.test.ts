@@ -1,7 +1,7 @@
 /** What the page's port, the plaza and the residents do only after real seconds. */
 import { readFileSync } from "node:fs";
 import { test, vi } from "vitest";
-import { startTestBroker } from "../../src/adapters/plaza/test-broker.ts";
+import { startTestBroker } from "../../src/adapters/plaza/testing/test-broker.ts";
 import { browserBadge } from "../../src/nara/identity/flair.ts";
 import { writeTestCertificate } from "./support/certificate.ts";
 import {

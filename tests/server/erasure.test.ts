@@ -3,8 +3,7 @@
 import { dirname } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { sha256Hex } from "../../src/nara/codec/sha256.ts";
-import { chauTopic } from "../../src/nara/events/chau.ts";
-import { heyThereTopic } from "../../src/nara/events/hey-there.ts";
+import { chauTopic, heyThereTopic } from "../../src/nara/events/presence.ts";
 import { erasedReason } from "../../src/tunnel/handshake.ts";
 import { tablesWithTraces } from "../support/traces.ts";
 import { admin, adminError } from "./support/admin.ts";

@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { chmodSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { heyThereTopic } from "../../src/nara/events/hey-there.ts";
+import { heyThereTopic } from "../../src/nara/events/presence.ts";
 import { bindSoul, formatSoul } from "../../src/nara/identity/soul.ts";
 import {
   filesIn,

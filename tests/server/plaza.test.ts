@@ -1,6 +1,6 @@
 /** The plaza: the server's own one, a joined one, and those of villages. Promise 7 for all three. */
 import { afterAll, describe, expect, test } from "vitest";
-import { startTestBroker } from "../../src/adapters/plaza/test-broker.ts";
+import { startTestBroker } from "../../src/adapters/plaza/testing/test-broker.ts";
 import {
   eventually,
   refusalOf,

@@ -1,7 +1,7 @@
 /** What the relay does after a real deadline, and two servers on one NATS server. */
 import { randomBytes } from "node:crypto";
 import { expect, type TestContext, test } from "vitest";
-import { chauTopic } from "../../src/nara/events/chau.ts";
+import { chauTopic } from "../../src/nara/events/presence.ts";
 import { startNatsServer } from "../nats/nats-server.ts";
 import { attacker, startWithBystander } from "./support/bystander.ts";
 import { startRawPeer } from "./support/peers.ts";

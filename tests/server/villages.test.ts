@@ -2,7 +2,7 @@
 
 import { expect, type TestContext, test } from "vitest";
 import { createNara } from "../../src/index.ts";
-import { heyThereTopic } from "../../src/nara/events/hey-there.ts";
+import { heyThereTopic } from "../../src/nara/events/presence.ts";
 import { eventually, foldersForFile, residentsOf } from "./support/fixtures.ts";
 import { chatTopic, joinPlaza } from "./support/plaza-client.ts";
 import { call, heyThereOf, keyOf, type RunningRelay, startRelay } from "./support/relay.ts";

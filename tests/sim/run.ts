@@ -1,5 +1,5 @@
 /** Runs a scenario and collects its result. */
-import { chooseCrypto } from "../../src/adapters/crypto/choose-crypto.ts";
+import { chooseCrypto } from "../../src/adapters/crypto/web-crypto.ts";
 import type { Crypto } from "../../src/nara/base/ports.ts";
 import type { Scenario, ScenarioSize } from "./scenario.ts";
 import { type Counts, sumOf } from "./traffic-counter.ts";

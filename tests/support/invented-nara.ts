@@ -17,7 +17,7 @@ import {
 } from "../../src/nara/events/sync-event.ts";
 import { noLife } from "../../src/nara/neighbours/life-record.ts";
 import { zeroStatus } from "../../src/nara/neighbours/status.ts";
-import { onlyInRuntimeMessages } from "../../src/nara/runtime/message.ts";
+import { onlyInRuntimeMessages } from "../../src/nara/runtime/behaviour.ts";
 import { attestationVersion, proposal } from "../../src/nara/services/checkpoints/messages.ts";
 import { encodeHowdy, type Howdy, howdyText } from "../../src/nara/services/presence/howdy.ts";
 import {

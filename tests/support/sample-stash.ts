@@ -6,7 +6,7 @@
 import { accept } from "../../src/nara/base/outcome.ts";
 import { type GoType, safeInt, struct, type ValueOf } from "../../src/nara/codec/go-types.ts";
 import { type Behaviour, behaviour } from "../../src/nara/runtime/behaviour.ts";
-import { runtimeMessage } from "../../src/nara/runtime/runtime-message.ts";
+import { runtimeMessage } from "../../src/nara/runtime/message-patterns.ts";
 import { type Service, service } from "../../src/nara/runtime/service.ts";
 import {
   byId,

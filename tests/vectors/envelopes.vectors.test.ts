@@ -7,7 +7,6 @@ import type { Outcome } from "../../src/nara/base/outcome.ts";
 import type { SignatureClaim } from "../../src/nara/base/ports.ts";
 import { goString } from "../../src/nara/codec/go-json.ts";
 import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
-import { whyNotAccepted } from "../../src/nara/events/acceptance.ts";
 import {
   ledgerRequest,
   ledgerResponse,
@@ -22,6 +21,7 @@ import {
   newSyncEvent,
   type SyncEvent,
   whyInvalid,
+  whyNotAccepted,
 } from "../../src/nara/events/sync-event.ts";
 import { isValidPeerName } from "../../src/nara/identity/names.ts";
 import { importClaim, readImportRequest } from "../../src/nara/mesh/endpoints/events-import.ts";

@@ -14,7 +14,7 @@ import { generateName, isGenericName, nameFromSeed } from "../../src/nara/identi
 import { seal, symmetricKey, unseal } from "../../src/nara/identity/seal.ts";
 import { barrios, personalFlairPool } from "../../src/nara/identity/words.ts";
 import { decodeStatus, encodeStatus, zeroStatus } from "../../src/nara/neighbours/status.ts";
-import { runtimeMessage } from "../../src/nara/runtime/runtime-message.ts";
+import { runtimeMessage } from "../../src/nara/runtime/message-patterns.ts";
 import { mintSoul } from "../../src/nara/testing/mint-soul.ts";
 import { type GoJsonStruct, goJson, type JsonObject, parseJson } from "../support/any-json.ts";
 import { payloadOf } from "./payloads.ts";

@@ -14,8 +14,8 @@ import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
 import { type FactReader, latestCheckpointOf } from "../../src/nara/ledger/queries.ts";
 import { eventPage, eventSlice, recentEvents } from "../../src/nara/sync/sync-request.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
+import { createSubjectLimiter, observationLimits } from "../../src/nara/trust/intake.ts";
 import { isImportantEnough, keepsSocial } from "../../src/nara/trust/personality-filter.ts";
-import { createSubjectLimiter, observationLimits } from "../../src/nara/trust/subject-limiter.ts";
 import {
   backfillOf,
   firstSeenOf,

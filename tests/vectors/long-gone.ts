@@ -1,6 +1,6 @@
 /** Compares our rule for long absent naras with the reference's pruning (presence-and-life.md §5, Prune). */
 import { expect } from "vitest";
-import { isForgettable, isLongGone } from "../../src/nara/life/forgetting.ts";
+import { isForgettable, isLongGone } from "../../src/nara/life/lives.ts";
 
 const monthS = 30 * 86_400;
 

@@ -12,11 +12,16 @@ import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
 import type { LifeSummary } from "../../src/nara/life/fold.ts";
 import { zeroStatus } from "../../src/nara/neighbours/status.ts";
-import { type Behaviour, proceed, type StageTools } from "../../src/nara/runtime/behaviour.ts";
+import {
+  type Behaviour,
+  type EventBehaviour,
+  frozen,
+  type Message,
+  proceed,
+  type StageTools,
+} from "../../src/nara/runtime/behaviour.ts";
 import { createClockSkew } from "../../src/nara/runtime/clock-skew.ts";
-import type { EventBehaviour } from "../../src/nara/runtime/event-behaviour.ts";
 import { createEventReader } from "../../src/nara/runtime/event-reader.ts";
-import { frozen, type Message } from "../../src/nara/runtime/message.ts";
 import { prepare, runReceive } from "../../src/nara/runtime/pipelines.ts";
 import {
   encodeNewspaper,

@@ -7,9 +7,8 @@ import { describe, expect } from "vitest";
 import { maxFutureNs } from "../../src/nara/base/limits.ts";
 import { decodeGo } from "../../src/nara/codec/go-types.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
-import { chau, chauPayload } from "../../src/nara/events/chau.ts";
 import type { EventKind } from "../../src/nara/events/event-kind.ts";
-import { heyThere, heyTherePayload } from "../../src/nara/events/hey-there.ts";
+import { chau, chauPayload, heyThere, heyTherePayload } from "../../src/nara/events/presence.ts";
 import {
   contentOf,
   decodeSyncEvent,

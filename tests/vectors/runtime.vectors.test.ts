@@ -18,7 +18,7 @@ import {
 import { parseRfc3339, reencodeRfc3339 } from "../../src/nara/codec/rfc3339.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { seal, symmetricKey, unseal } from "../../src/nara/identity/seal.ts";
-import { messageId, runtimeMessage } from "../../src/nara/runtime/runtime-message.ts";
+import { messageId, runtimeMessage } from "../../src/nara/runtime/message-patterns.ts";
 import { service } from "../../src/nara/runtime/service.ts";
 import { maxOwners } from "../../src/nara/services/stash/keeper.ts";
 import {

@@ -2,7 +2,6 @@
  * Compares social rules with the reference (docs/reference/protocol/presence-and-life.md §5, §7;
  * events-and-ledger.md §5).
  */
-
 import { expect } from "vitest";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { quipIndex } from "../../src/nara/events/quips.ts";
@@ -13,8 +12,7 @@ import {
   whyInvalid,
 } from "../../src/nara/events/sync-event.ts";
 import { foldLife, provenOnlineMs, unknownLife } from "../../src/nara/life/fold.ts";
-import { missingChange, missingRestart } from "../../src/nara/life/missing-reports.ts";
-import { reportsAbout } from "../../src/nara/life/reports.ts";
+import { missingChange, missingRestart, reportsAbout } from "../../src/nara/life/reports.ts";
 import {
   isNiceNumber,
   noticeability,
@@ -31,11 +29,11 @@ import {
   waitsForOthers,
 } from "../../src/nara/services/social/teases.ts";
 import { partitionSubjects } from "../../src/nara/sync/legacy-ledger.ts";
+import { createSubjectLimiter, observationLimits } from "../../src/nara/trust/intake.ts";
 import {
   isImportantEnough,
   passesPersonalityFilter,
 } from "../../src/nara/trust/personality-filter.ts";
-import { createSubjectLimiter, observationLimits } from "../../src/nara/trust/subject-limiter.ts";
 import type { OnlineState, Personality } from "../../src/nara/view/view.ts";
 import { checkLongGone } from "./long-gone.ts";
 import { coverSections, testCases, vectors } from "./support.ts";

@@ -4,7 +4,7 @@
  */
 
 import { expect } from "vitest";
-import { isLongGone } from "../../src/nara/life/forgetting.ts";
+import { isLongGone } from "../../src/nara/life/lives.ts";
 import {
   joinsBelow,
   leavesBelow,

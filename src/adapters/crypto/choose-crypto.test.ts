@@ -1,7 +1,7 @@
 import { Point, verify } from "@noble/ed25519";
 import { expect, test } from "vitest";
-import { chooseCrypto } from "./choose-crypto.ts";
 import { cryptoAcceptance } from "./crypto-acceptance.ts";
+import { chooseCrypto } from "./web-crypto.ts";
 
 const { subtle } = globalThis.crypto;
 

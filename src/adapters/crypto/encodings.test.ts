@@ -1,7 +1,7 @@
 import { Point } from "@noble/ed25519";
 import { hexToBytes } from "@noble/hashes/utils.js";
 import { expect, test } from "vitest";
-import { isCornerCase, isWellFormed } from "./encodings.ts";
+import { isCornerCase, isWellFormed } from "./noble-crypto.ts";
 
 const order = Point.CURVE().n;
 

@@ -6,10 +6,11 @@
  * verifies them (docs/explanation/ed25519.md).
  */
 import { equalBytes } from "@noble/ciphers/utils.js";
+import { hexToBytes } from "@noble/hashes/utils.js";
 import { setNewest } from "../../nara/base/bounded-map.ts";
 import type { Clock, Crypto, SignatureClaim } from "../../nara/base/ports.ts";
 import { createSystemClock } from "../clock.ts";
-import { isCornerCase, isWellFormed } from "./encodings.ts";
+import { createNobleCrypto, isCornerCase, isWellFormed } from "./noble-crypto.ts";
 
 /**
  * How many imported keys are kept. An import takes a tenth of the time of a verification, so
@@ -152,4 +153,73 @@ function hashOf(bytes: Uint8Array): number {
   let hash = 0x811c9dc5;
   for (let at = 0; at < bytes.length; at++) hash = Math.imul(hash ^ (bytes[at] ?? 0), 0x01000193);
   return hash;
+}
+
+export type ChosenCrypto = Crypto & { readonly kind: "web-crypto" | "noble" };
+
+/**
+ * Chooses the fastest implementation of Ed25519 that accepts the same signatures as Go.
+ *
+ * @param subtle `crypto.subtle`. Undefined in an insecure context.
+ * @param clock lets other work run between verifications.
+ * @returns never rejects.
+ */
+export async function chooseCrypto(
+  subtle: SubtleCrypto | undefined,
+  clock: Pick<Clock, "yieldToEventLoop"> = createSystemClock(),
+): Promise<ChosenCrypto> {
+  const noble = createNobleCrypto(clock);
+  if (subtle !== undefined && (await agreesWithGo(subtle))) {
+    return { ...createWebCrypto(subtle, noble, clock), kind: "web-crypto" };
+  }
+  return { ...noble, kind: "noble" };
+}
+
+interface Probe {
+  readonly publicKeyHex: string;
+  readonly messageHex: string;
+  readonly signatureHex: string;
+  readonly isValidInGo: boolean;
+}
+
+/**
+ * Signatures with Go's verdicts, to test an engine: the two cases "mixed order A+1T R+1T" of
+ * tests/vectors/ed25519.json. An engine that multiplies by the cofactor accepts both
+ * (docs/explanation/ed25519.md).
+ */
+const probes: readonly Probe[] = [
+  {
+    publicKeyHex: "b01473561c2fceab728d6412c5580c7bf1da9777c9d0e15dc63e760fc4d7e0db",
+    messageHex: "6d69786564206f726465722031",
+    signatureHex:
+      "1c74c2ca4baf5747ab33e3d55c7183da9c0f146a8f891bdc93a080859fcd4bb4" +
+      "cffcb03a7aceb3827a64a1fa4fe763239add021d9ef7d7033675fd762298de0e",
+    isValidInGo: true,
+  },
+  {
+    publicKeyHex: "b01473561c2fceab728d6412c5580c7bf1da9777c9d0e15dc63e760fc4d7e0db",
+    messageHex: "6d69786564206f726465722030",
+    signatureHex:
+      "1c74c2ca4baf5747ab33e3d55c7183da9c0f146a8f891bdc93a080859fcd4bb4" +
+      "3041ea54be03f97302a06624e2e85b642fde53c65807f3e2f416c59156f7620a",
+    isValidInGo: false,
+  },
+];
+
+async function agreesWithGo(subtle: SubtleCrypto): Promise<boolean> {
+  try {
+    const verdicts = await Promise.all(probes.map((probe) => verifyProbe(subtle, probe)));
+    return verdicts.every((verdict, at) => verdict === probes[at]?.isValidInGo);
+  } catch {
+    return false;
+  }
+}
+
+async function verifyProbe(subtle: SubtleCrypto, probe: Probe): Promise<boolean> {
+  const claim: SignatureClaim = {
+    publicKey: hexToBytes(probe.publicKeyHex),
+    message: hexToBytes(probe.messageHex),
+    signature: hexToBytes(probe.signatureHex),
+  };
+  return verifyWith(subtle, await importPublicKey(subtle, claim.publicKey), claim);
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { newClientId } from "./client-ids.ts";
+import { newClientId } from "./mqtt-plaza.ts";
 
 test("a client id holds the name for the log and a part that nobody can guess", () => {
   expect(newClientId("alice")).toMatch(/^alice-[0-9a-f]{24}$/);

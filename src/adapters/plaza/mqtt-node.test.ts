@@ -4,7 +4,7 @@ import type { Outcome } from "../../nara/base/outcome.ts";
 import type { Plaza, PlazaClosed } from "../../nara/base/ports.ts";
 import { createNodePlaza } from "./mqtt-node.ts";
 import { plazaAcceptance } from "./plaza-acceptance.ts";
-import { desertedPort, listen, startTestBroker } from "./test-broker.ts";
+import { desertedPort, listen, startTestBroker } from "./testing/test-broker.ts";
 
 for (const scheme of ["mqtt", "ws"] as const) {
   plazaAcceptance(`mqtt.js in Node over ${scheme}`, async () => {

@@ -4,10 +4,11 @@
  * (docs/reference/protocol/presence-and-life.md §1).
  */
 import type { Duplex } from "node:stream";
+import { bytesToHex } from "@noble/hashes/utils.js";
 import type { IClientOptions, MqttClient } from "mqtt";
 import type { Plaza, PlazaAttempt, PlazaLink } from "../../nara/base/ports.ts";
-import { type CurrentTexts, english } from "../../nara/base/texts.ts";
-import { leftReason, reasonOf } from "./reasons.ts";
+import { type CurrentTexts, english, type Texts } from "../../nara/base/texts.ts";
+import { createSystemRandom } from "../random.ts";
 
 /** docs/reference/protocol/presence-and-life.md §1: the reference's library defaults. */
 const keepAliveS = 30;
@@ -228,4 +229,110 @@ const optionsOf = (
 function explainsRefusal(fault: unknown): boolean {
   const code = typeof fault === "object" && fault !== null && "code" in fault ? fault.code : 0;
   return typeof code === "number" && code !== 0 && code !== serverUnavailable;
+}
+
+// ── Client ids ───────────────────────────────────────────────────────────────────────────────
+
+/** The name helps to read the broker's log. */
+const maxNameLength = 32;
+/** 96 bits that nobody guesses. */
+const randomByteCount = 12;
+
+/**
+ * The name and a random part, as `alice-5f0c…`. Accents are left out, other letters and dots
+ * become `_`, because NATS refuses ids with dots, spaces and wildcards. The id must be unguessable,
+ * because a broker disconnects a client when another one connects with the same id.
+ */
+export function newClientId(name: string): string {
+  const withoutAccents = name.normalize("NFKD").replace(/\p{M}/gu, "");
+  const plain = withoutAccents.replace(/[^A-Za-z0-9_-]/gu, "_").slice(0, maxNameLength);
+  return `${plain}-${bytesToHex(createSystemRandom().bytes(randomByteCount))}`;
+}
+
+/** The same plaza, where each connection has an id that nobody can guess. */
+export const withNewClientIds = (plaza: Plaza): Plaza => ({
+  ...plaza,
+  connect: (attempt) => plaza.connect({ ...attempt, clientId: newClientId(attempt.clientId) }),
+});
+
+// ── Errors of libraries and sockets, as one short sentence for a user ────────────────────────
+
+/** Only Node has these codes, so no page shows them. */
+const networkReasons: Readonly<Record<string, string>> = {
+  ECONNREFUSED: "no response from",
+  ENOTFOUND: "there is no such host:",
+  EAI_AGAIN: "the host's name cannot be looked up:",
+  ETIMEDOUT: "timed out connecting to",
+  EHOSTUNREACH: "there is no route to",
+  ENETUNREACH: "there is no route to",
+  ECONNRESET: "the connection was cut by",
+  EPIPE: "the connection was cut by",
+};
+
+export const leftReason = "left the plaza";
+/**
+ * A server closes WebSockets with this code if it cannot reach its broker. The reason has the details.
+ * The code is from the range for private use (RFC 6455 §7.4.2).
+ */
+export const noBrokerCode = 4502;
+/** The close codes "policy violation" and "try again later". */
+export const refusalCodes: readonly number[] = [1008, 1013];
+
+export function reasonOf(fault: unknown, { unreachable }: Texts = english): string {
+  const { code, message = "" } = faultParts(fault);
+  return typeof code === "number" ? unreachable.refused(code) : unreachable.lost(message);
+}
+
+/**
+ * The same for the sockets of Node, which say more.
+ *
+ * @param address of the plaza, without credentials
+ */
+export function reasonOfNodeSocket(fault: unknown, address: string): string {
+  const { code } = faultParts(fault);
+  if (typeof code === "string") {
+    const known = networkReasons[code];
+    if (known !== undefined) return `${known} ${address}`;
+    if (/CERT|SELF_SIGNED|ISSUER|ALTNAME|^ERR_TLS/.test(code)) {
+      return `the certificate of ${address} is not valid (${code})`;
+    }
+    if (code === "EPROTO" || code.startsWith("ERR_SSL")) return `${address} does not speak TLS`;
+  }
+  return reasonOf(fault);
+}
+
+/** A server has answered the request for a WebSocket with this HTTP status. */
+export const reasonOfHttpAnswer = (status: number | undefined, address: string): string =>
+  `${address} answers, but not with a plaza (HTTP ${status})`;
+
+/**
+ * Why a WebSocket closed, if its `close` event says it.
+ *
+ * @param opened the socket was open before.
+ */
+export function reasonOfWebSocket(
+  closed: { readonly code: number; readonly reason: string },
+  opened: boolean,
+  address: string,
+  { unreachable }: Texts = english,
+): string | undefined {
+  const reason = closed.reason.replace(/[\p{C}\s]+/gu, " ").trim();
+  if (closed.code === noBrokerCode) return unreachable.noBroker(reason);
+  if (closed.code === 1001) return unreachable.goingAway;
+  if (closed.code === 1012) return unreachable.restarting(reason);
+  if (reason !== "") return unreachable.closedByPlaza(reason);
+  return opened ? undefined : unreachable.nobodyAnswers(address);
+}
+
+function faultParts(fault: unknown): {
+  readonly code: string | number | undefined;
+  readonly message: string | undefined;
+} {
+  if (typeof fault !== "object" || fault === null) return { code: undefined, message: undefined };
+  const code = "code" in fault ? fault.code : undefined;
+  const message = "message" in fault ? fault.message : undefined;
+  return {
+    code: typeof code === "string" || typeof code === "number" ? code : undefined,
+    message: typeof message === "string" ? message.slice(0, 120) : undefined,
+  };
 }

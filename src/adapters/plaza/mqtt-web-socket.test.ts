@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { WebSocket as NodeWebSocket, WebSocketServer } from "ws";
 import * as spanish from "../../locales/es/nara.ts";
+import { reasonOfWebSocket } from "./mqtt-plaza.ts";
 import { createWebSocketPlaza } from "./mqtt-web-socket.ts";
 import { plazaAcceptance } from "./plaza-acceptance.ts";
-import { reasonOfWebSocket } from "./reasons.ts";
-import { desertedPort, startTestBroker } from "./test-broker.ts";
+import { desertedPort, startTestBroker } from "./testing/test-broker.ts";
 
 /** Node 20 has no WebSocket of its own; that of `ws` has the browser's interface. */
 const openSocket = (url: string, protocols: string[]): WebSocket =>

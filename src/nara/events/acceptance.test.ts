@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { whyNotAccepted } from "./acceptance.ts";
-import { newSyncEvent, type SyncEvent } from "./sync-event.ts";
+import { newSyncEvent, type SyncEvent, whyNotAccepted } from "./sync-event.ts";
 
 const nowNs = 1_790_000_000_000_000_000n;
 const signedBy = (event: SyncEvent, emitter: string): SyncEvent => ({

@@ -1,8 +1,13 @@
 import { expect, test } from "vitest";
 import { english } from "../base/texts.ts";
-import type { EventKindName, Payloads } from "./event-kinds.ts";
 import { quip } from "./quips.ts";
-import { describeEvent, newSyncEvent, type SyncEvent } from "./sync-event.ts";
+import {
+  describeEvent,
+  type EventKindName,
+  newSyncEvent,
+  type Payloads,
+  type SyncEvent,
+} from "./sync-event.ts";
 
 const describeNew = <Kind extends EventKindName>(kind: Kind, payload: Partial<Payloads[Kind]>) =>
   describeEvent(newSyncEvent(kind, 1n, payload) as SyncEvent);

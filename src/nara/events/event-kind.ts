@@ -1,4 +1,4 @@
-/** The properties of a kind of event. Each kind has its own file. */
+/** The properties that each kind of event declares. */
 import type { DropReason } from "../base/drops.ts";
 import type { PlazaQos } from "../base/ports.ts";
 import type { Texts, Words } from "../base/texts.ts";
@@ -109,7 +109,7 @@ export type EventKindParts<Payload, PayloadKey extends string> = Omit<
 /** Declares a kind of event: naras store it in their ledgers, and pass it on. */
 export function storedEvent<Payload, const Name extends string, const PayloadKey extends string>(
   kind: Name,
-  parts: EventKindParts<Payload, PayloadKey>,
+  parts: EventKindParts<NoInfer<Payload>, PayloadKey> & { readonly payload: GoType<Payload> },
 ): EventKind<Payload, Name, PayloadKey> {
   return {
     type: "event",

@@ -1,8 +1,13 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { decodeGo, encodeGo, list } from "../codec/go-types.ts";
-import { eventKinds } from "./event-kinds.ts";
-import { decodeSyncEvent, encodeSyncEvent, newSyncEvent, wireEvent } from "./sync-event.ts";
+import {
+  decodeSyncEvent,
+  encodeSyncEvent,
+  eventKinds,
+  newSyncEvent,
+  wireEvent,
+} from "./sync-event.ts";
 
 /** Go never prints white space, so with white space the fast way is not used. */
 const readSlowly = (source: string) => decodeGo(wireEvent, source.replace("{", "{ "));

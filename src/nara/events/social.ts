@@ -5,9 +5,10 @@
 
 import type { Texts } from "../base/texts.ts";
 import { omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
+import type { CharacterId } from "../identity/characters.ts";
 import { distinctNames, storedEvent } from "./event-kind.ts";
 import { quip } from "./quips.ts";
-import { type Stamp, stamps } from "./stamps.ts";
+import { type Stamp, stamps } from "./social-reasons.ts";
 
 const payload = struct({
   /** "tease", "observed", "gossip", "observation" or "service". */
@@ -158,3 +159,21 @@ export const social = storedEvent("social", {
     };
   },
 });
+
+/**
+ * What each character teases about. A topic is sent as the reason of the tease. Other programs show
+ * this word, and the page shows a joke for it (src/locales/en/resident-lines.ts).
+ */
+export const topicsByCharacter = {
+  pim: ["garden", "roundness", "cake", "hands", "skimming", "moss", "shelf", "gravel"],
+  oda: ["clouds", "puddle", "umbrella", "fog", "forecast", "wind", "rainbow", "pressure"],
+  bram: ["soup", "tea", "dumpling", "salt", "toast", "simmering", "salad", "lid"],
+  fen: ["snail", "exercise", "dancing", "sprint", "hurdles", "medal", "stretching", "lettuce"],
+  ivo: ["directions", "roof", "handwriting", "hiding", "north", "landmark", "scale", "shortcut"],
+  lumi: ["moon", "glow", "moths", "snoring", "counting", "singing", "wish", "orbit"],
+  zuzu: ["socks", "shadow", "echo", "diary", "secrets", "scarecrow", "thread", "corners"],
+} as const satisfies Readonly<Record<CharacterId, readonly string[]>>;
+
+export const teaseTopics = Object.values(topicsByCharacter).flat();
+
+export type TeaseTopic = (typeof teaseTopics)[number];

@@ -1,8 +1,13 @@
 import { expect, test } from "vitest";
 import * as spanish from "../../locales/es/nara.ts";
 import { english } from "../base/texts.ts";
-import type { EventKindName, Payloads } from "./event-kinds.ts";
-import { describeEvent, newSyncEvent, type SyncEvent } from "./sync-event.ts";
+import {
+  describeEvent,
+  type EventKindName,
+  newSyncEvent,
+  type Payloads,
+  type SyncEvent,
+} from "./sync-event.ts";
 
 const report = { observer: "ana", subject: "bob" };
 const social = (type: string, reason: string) => ({ type, actor: "ana", target: "bob", reason });

@@ -7,8 +7,10 @@
  * | `id` `ts` `svc` `emitter` `emitter_id` `sig` | `id` `tsNs` `kind` `emitter` `emitterId` `sig` |
  * | one of seven payload keys, named after svc | `payload`, with the same field names as on the wire |
  */
+
 import { sha256 } from "#sha256";
 import type { DropReason } from "../base/drops.ts";
+import { maxFieldBytes, maxFutureNs } from "../base/limits.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { KeyPair } from "../base/ports.ts";
 import { english, type Texts } from "../base/texts.ts";
@@ -28,14 +30,37 @@ import {
 import { hashId } from "../codec/hash-id.ts";
 import { type JsonLimits, type JsonReader, plazaLimits } from "../codec/json-reader.ts";
 import { type PlainReader, plainReader, plainStruct, plainWord } from "../codec/plain-form.ts";
+import { utf8Length } from "../codec/utf8.ts";
+import { isValidPeerName } from "../identity/names.ts";
+import { checkpoint } from "./checkpoint.ts";
 import type { EventDescription, EventKind, Priority } from "./event-kind.ts";
-import {
-  type EventKindName,
-  type EventPayload,
-  eventKinds,
-  isEventKindName,
-  type Payloads,
-} from "./event-kinds.ts";
+import { observation } from "./observation.ts";
+import { ping } from "./ping.ts";
+import { chau, heyThere, seen } from "./presence.ts";
+import { social } from "./social.ts";
+
+/**
+ * All kinds of events, by their names (docs/reference/protocol/events-and-ledger.md §1). On the wire, the name is
+ * in the field `svc`.
+ */
+export const eventKinds = {
+  social,
+  ping,
+  observation,
+  "hey-there": heyThere,
+  chau,
+  seen,
+  checkpoint,
+};
+
+export type EventKindName = keyof typeof eventKinds;
+export type Payloads = {
+  readonly [Name in EventKindName]: ValueOf<(typeof eventKinds)[Name]["payload"]>;
+};
+export type EventPayload = Payloads[EventKindName];
+
+export const isEventKindName = (name: string): name is EventKindName =>
+  Object.hasOwn(eventKinds, name);
 
 interface EventFields<Kind extends EventKindName> {
   /** 32 lower-case hex digits, computed from time, kind and content. */
@@ -248,3 +273,86 @@ interface UnpairedFields extends Omit<EventFields<EventKindName>, "payload" | "k
 
 /** Callers take kind and payload from the same key, but TypeScript cannot see this. */
 const asSyncEvent = (parts: UnpairedFields): SyncEvent => parts as SyncEvent;
+
+// ── Fields that no signature covers (docs/reference/protocol/events-and-ledger.md §3) ────────
+
+/** Whether the payload has a field for the id of the author, like that of a hey_there. */
+export const hasIdField = (event: SyncEvent): boolean => kindOf(event).claimedId !== undefined;
+
+/**
+ * Adds the id of its author to an event of a kind with such a field, if this nara knows the id.
+ * Others can then verify the votes of this author, also after it has left.
+ *
+ * @param idOf returns the known id of a nara, "" if there is none
+ */
+export function withKnownId(event: SyncEvent, idOf: (name: string) => string): SyncEvent {
+  if (!hasIdField(event)) return event;
+  const id = idOf(actorOf(event));
+  return id === "" ? event : ({ ...event, payload: { ...event.payload, ID: id } } as SyncEvent);
+}
+
+/** Removes the fields that its author has not signed. Anybody who passes an event on could have changed them. */
+export function withoutUnsignedFields<Event extends SyncEvent>(event: Event): Event {
+  const payload = kindOf(event).withoutUnsignedFields?.(event.payload, event.tsNs) ?? event.payload;
+  if (payload === event.payload && event.emitterId === "") return event;
+  // TypeScript cannot see that the payload still belongs to the same kind.
+  return { ...event, payload, emitterId: "" } as Event;
+}
+
+/** One second after the beginning of 1970. */
+const firstNs = 1_000_000_000n;
+
+/**
+ * Additional rules for events of other naras. The reference does not check them. Here are all that
+ * need neither keys nor the ledger (docs/reference/differences.md, Presence and Trust;
+ * docs/reference/protocol/events-and-ledger.md, Traps).
+ *
+ * The first reason to drop the event; undefined if it is accepted. The id is checked elsewhere.
+ */
+export function whyNotAccepted(event: SyncEvent, nowNs: bigint): DropReason | undefined {
+  if (whyInvalid(event) !== undefined) return "invalid";
+  if (hasLongText(event)) return "too_long";
+  if (event.tsNs > nowNs + maxFutureNs) return "future";
+  const kind = kindOf(event);
+  if (event.tsNs < firstNs) return "out_of_range";
+  if (kind.isPossible?.(event.payload, event.tsNs) === false) return "out_of_range";
+  for (const name of kind.mentions(event.payload)) if (!isValidPeerName(name)) return "bad_name";
+  if (event.emitter !== "" && !isValidPeerName(event.emitter)) return "bad_name";
+  for (const word of kind.freeTexts(event.payload)) if (word.includes(":")) return "invalid";
+  const actor = kind.actor(event.payload);
+  return isSigned(event) && actor !== "" && event.emitter !== actor ? "not_its_author" : undefined;
+}
+
+/** Checks all texts that the ledger would keep. */
+function hasLongText({ emitterId, sig, payload }: SyncEvent): boolean {
+  // A valid signature is ASCII text.
+  if (isLong(emitterId) || sig.length > maxFieldBytes) return true;
+  for (const field in payload) {
+    const value: unknown = payload[field as keyof typeof payload];
+    if (typeof value === "string" ? isLong(value) : Array.isArray(value) && value.some(isLong)) {
+      return true;
+    }
+  }
+  return false;
+}
+
+/** One UTF-16 unit has three bytes at most. */
+const isLong = (text: string): boolean =>
+  text.length * 3 > maxFieldBytes && utf8Length(text) > maxFieldBytes;
+
+// ── Stable sorting by time ───────────────────────────────────────────────────────────────────
+
+interface Timed {
+  readonly tsNs: bigint;
+}
+
+export const oldestFirst = <Item extends Timed>(items: Iterable<Item>): Item[] =>
+  [...items].sort((left, right) => compareTimes(left.tsNs, right.tsNs));
+
+export const newestFirst = <Item extends Timed>(items: Iterable<Item>): Item[] =>
+  [...items].sort((left, right) => compareTimes(right.tsNs, left.tsNs));
+
+export function compareTimes(left: bigint, right: bigint): number {
+  if (left === right) return 0;
+  return left < right ? -1 : 1;
+}

@@ -3,11 +3,15 @@
  * by kind, by order of arrival, by time, and by the order in which events are forgotten. The
  * ledger decides which events are added and removed.
  */
-
 import type { Mutable } from "../base/mutable.ts";
 import { isTrustedTier } from "../base/tiers.ts";
-import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
-import { priorityOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
+import {
+  type EventKindName,
+  eventKinds,
+  priorityOf,
+  type SyncEvent,
+  targetOf,
+} from "../events/sync-event.ts";
 import { createEvictionQueue, type EvictionQueue, type KnownNaras } from "./eviction-queue.ts";
 import { type EventTrust, trustAll } from "./ledger-types.ts";
 import { createNameIndex, type NameIndex } from "./name-index.ts";

@@ -1,10 +1,8 @@
 /** The interface of the ledger, and the trust that it attaches to each event. */
-
 import type { Outcome } from "../base/outcome.ts";
 import type { Cancel } from "../base/ports.ts";
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
-import type { EventKindName } from "../events/event-kinds.ts";
-import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";
+import type { EventKindName, SyncEvent, SyncEventOf } from "../events/sync-event.ts";
 import type { SamplePool } from "./sample-pool.ts";
 
 declare const checked: unique symbol;

@@ -17,8 +17,9 @@ import { createListeners } from "../base/listeners.ts";
 import { accept, refuse } from "../base/outcome.ts";
 import type { Clock } from "../base/ports.ts";
 import { isTrustedTier } from "../base/tiers.ts";
-import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
 import {
+  type EventKindName,
+  eventKinds,
   isSigned,
   kindOf,
   mentionsOf,

@@ -3,9 +3,7 @@
  * (docs/reference/protocol/events-and-ledger.md §5, Queries). Hearsay counts like all other events. To ignore
  * it, pass {@link provenOnly}.
  */
-
-import type { EventKindName } from "../events/event-kinds.ts";
-import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";
+import type { EventKindName, SyncEvent, SyncEventOf } from "../events/sync-event.ts";
 import type { LedgerReader } from "./ledger-types.ts";
 
 export type FactReader = Pick<LedgerReader, "about" | "ofKind" | "newest" | "targeting">;

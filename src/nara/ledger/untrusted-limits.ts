@@ -8,10 +8,14 @@
  * | checkpoints | any key can request checkpoints about itself, and each needs the memory of up to eight usual events |
  * | events about one name | many functions read all events about a name, and a flood would make each call take milliseconds |
  */
-
 import { setNewest } from "../base/bounded-map.ts";
-import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
-import { compareTimes, oldestFirst } from "../events/time-order.ts";
+import {
+  actorOf,
+  compareTimes,
+  oldestFirst,
+  type SyncEvent,
+  targetOf,
+} from "../events/sync-event.ts";
 import type { EventStore } from "./event-store.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
 import { isTrusted, reportersOf, trustAll } from "./ledger-types.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isForgettable } from "./forgetting.ts";
+import { isForgettable } from "./lives.ts";
 
 const dayS = 86_400;
 

@@ -3,8 +3,14 @@ import { secondsOf } from "../base/nanoseconds.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import { changeAt, checkpointAt, restartAt } from "../testing/reports-about-bob.ts";
 import { foldLife, provenOnlineMs, type SignOfLife, unknownLife } from "./fold.ts";
-import { missingChange, missingRestart, missingStart } from "./missing-reports.ts";
-import { reportedUptime, reportsAbout, uptimeAt } from "./reports.ts";
+import {
+  missingChange,
+  missingRestart,
+  missingStart,
+  reportedUptime,
+  reportsAbout,
+  uptimeAt,
+} from "./reports.ts";
 
 const sign = (atS: number, kind: SignOfLife["kind"]): SignOfLife => ({
   ...{ kind, atMs: atS * 1000, patienceMs: provenOnlineMs, id: "" },

@@ -4,8 +4,12 @@
  */
 import { maxFutureNs } from "../base/limits.ts";
 import { msOf } from "../base/nanoseconds.ts";
-import { newSyncEvent, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
-import { oldestFirst } from "../events/time-order.ts";
+import {
+  newSyncEvent,
+  oldestFirst,
+  type SyncEvent,
+  type SyncEventOf,
+} from "../events/sync-event.ts";
 import { type LifeSummary, provenOnlineMs, stoppedLife } from "./fold.ts";
 import {
   reportedPresence,

@@ -23,7 +23,7 @@ import {
   type Zine,
   zineClaim,
 } from "../sync/zine.ts";
-import { verifyListAndConfirmName } from "../trust/list-signature.ts";
+import { verifyListAndConfirmName } from "../trust/keyring.ts";
 import { type Ask, type AskParts, type AskRefusal, createAsk, type MeshQuestion } from "./ask.ts";
 import {
   coordinatesAnswer,

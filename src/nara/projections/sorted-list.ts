@@ -2,7 +2,7 @@
  * A list that is always sorted. Adding at the end and removing at the front take constant time.
  * Other places are found by binary search.
  */
-import { compareTimes } from "../events/time-order.ts";
+import { compareTimes } from "../events/sync-event.ts";
 export interface SortedList<Item> {
   add(item: Item): void;
   /** Removes the item that `isSame`. Returns false if there is none. */

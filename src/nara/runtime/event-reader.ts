@@ -2,14 +2,11 @@
 
 import type { BoundedSet } from "../base/bounded-set.ts";
 import type { DropReason } from "../base/drops.ts";
-import type { Sharing } from "../base/sharing.ts";
-import { noSharing } from "../base/sharing.ts";
+import { noSharing, type Sharing } from "../base/sharing.ts";
 import { actorOf, decodeSyncEvent, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { Intake } from "../trust/intake.ts";
-import type { StageTools } from "./behaviour.ts";
-import type { EventBehaviour } from "./event-behaviour.ts";
+import type { Arrival, EventBehaviour, StageTools } from "./behaviour.ts";
 import type { OpenResult } from "./inbox.ts";
-import type { Arrival } from "./message.ts";
 
 export interface EventReaderParts {
   readonly intake: Intake;

@@ -7,7 +7,7 @@
  * strangers counts as 16 times its size, so it loses messages long before a group of known naras does.
  */
 import { maxFrameBytes } from "../base/limits.ts";
-import type { Arrival } from "./message.ts";
+import type { Arrival } from "./behaviour.ts";
 
 interface InboxLimits {
   readonly messages: number;

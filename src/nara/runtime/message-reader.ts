@@ -5,11 +5,16 @@
 
 import type { Clock } from "../base/ports.ts";
 import type { Sharing } from "../base/sharing.ts";
-import type { Behaviour, StageTools } from "./behaviour.ts";
-import type { Calls } from "./calls.ts";
+import {
+  type Arrival,
+  type Behaviour,
+  frozen,
+  type Message,
+  type StageTools,
+} from "./behaviour.ts";
+import type { Calls } from "./emitter.ts";
 import type { Handlers } from "./handlers.ts";
 import type { OpenResult } from "./inbox.ts";
-import { type Arrival, frozen, type Message } from "./message.ts";
 import { prepare, runReceive, type Verdict } from "./pipelines.ts";
 
 export interface MessageReaderParts {

@@ -11,14 +11,16 @@ import { errorMessage } from "../base/error-message.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import {
   type Behaviour,
+  type Draft,
   drop,
   fail,
+  frozen,
+  type Message,
   proceed,
   type ReceiveContext,
   type StageResult,
   type StageTools,
 } from "./behaviour.ts";
-import { type Draft, frozen, type Message } from "./message.ts";
 
 /** Computes the id, and runs the emit stages. */
 export function runEmit<Payload>(

@@ -1,9 +1,7 @@
 /** Finds the behaviour of a received message, by its topic or its kind. */
-
 import type { DropReason } from "../base/drops.ts";
 import { readWireMessage } from "../mesh/protocol.ts";
-import type { Behaviour } from "./behaviour.ts";
-import type { EventBehaviour } from "./event-behaviour.ts";
+import type { Behaviour, EventBehaviour } from "./behaviour.ts";
 
 export type AnyBehaviour = Behaviour | EventBehaviour;
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { raw } from "../codec/go-types.ts";
-import { messageId, runtimeMessage } from "./runtime-message.ts";
+import { messageId, runtimeMessage } from "./message-patterns.ts";
 
 const envelope = runtimeMessage({ 1: raw });
 const zeroTime = "0001-01-01T00:00:00Z";

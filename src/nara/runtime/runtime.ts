@@ -2,7 +2,6 @@
  * The runtime connects the services with the plaza and the mesh. It decodes, verifies and signs
  * messages, and starts and stops the services. It does not decide what the nara sends.
  */
-
 import { createBoundedMap } from "../base/bounded-map.ts";
 import { createBoundedSet } from "../base/bounded-set.ts";
 import type { DeviceStore } from "../base/device-store.ts";
@@ -17,8 +16,7 @@ import { noSharing } from "../base/sharing.ts";
 import { alwaysEnglish, type CurrentTexts } from "../base/texts.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
-import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
-import { namesIn, type SyncEvent } from "../events/sync-event.ts";
+import { type EventKindName, eventKinds, namesIn, type SyncEvent } from "../events/sync-event.ts";
 import type { Vault } from "../identity/seal.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
 import { provenOnlineMs } from "../life/fold.ts";
@@ -27,28 +25,28 @@ import { createLives, type Lives } from "../life/lives.ts";
 import { createMesh, type Mesh } from "../mesh/mesh.ts";
 import type { CloutGiver } from "../projections/clout.ts";
 import { createProjections, type Projections } from "../projections/projections.ts";
-import { createEventGate } from "../trust/gate.ts";
-import { createIgnoredTeases, type IgnoredTeases } from "../trust/ignored-teases.ts";
-import { createIntake, type Intake } from "../trust/intake.ts";
-import type { IntakeSource } from "../trust/judgement.ts";
+import { createEventGate, type IntakeSource } from "../trust/gate.ts";
+import {
+  createIgnoredTeases,
+  createIntake,
+  type IgnoredTeases,
+  type Intake,
+} from "../trust/intake.ts";
 import { createKeyring, type KeyConflict, type Keyring } from "../trust/keyring.ts";
 import { createTrust, type Trust } from "../trust/trust.ts";
 import { createUserData, type UserData } from "../user-data/user-data.ts";
 import { createAirmail } from "./airmail.ts";
-import { proceed, type Self, type StageTools } from "./behaviour.ts";
-import { callId, createCalls } from "./calls.ts";
+import { type Arrival, type Message, proceed, type Self, type StageTools } from "./behaviour.ts";
 import { createClockSkew } from "./clock-skew.ts";
 import { createEchoes } from "./echo.ts";
-import { createEmitter } from "./emitter.ts";
+import { callId, createCalls, createEmitter } from "./emitter.ts";
 import { createEventReader } from "./event-reader.ts";
 import { createHandlers } from "./handlers.ts";
 import { createInbox } from "./inbox.ts";
 import { createLogger } from "./log.ts";
-import type { Arrival, Message } from "./message.ts";
 import { createMessageReader } from "./message-reader.ts";
-import { peerTopic } from "./peer-topic.ts";
 import type { Verdict } from "./pipelines.ts";
-import { createPlazaConnection, type PlazaView } from "./plaza-connection.ts";
+import { createPlazaConnection, type PlazaView, peerTopic } from "./plaza-connection.ts";
 import { type AnyBehaviour, createRegistry } from "./registry.ts";
 import type { EventArrival, Preview, Service, ServiceContext, Surroundings } from "./service.ts";
 import { type CheckedCommand, checkedCommands, type ServiceApi } from "./service-api.ts";

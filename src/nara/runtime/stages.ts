@@ -12,11 +12,12 @@ import {
   drop,
   type EmitStage,
   fail,
+  type Message,
+  namePrefix,
   proceed,
   type ReceiveContext,
   type ReceiveStage,
 } from "./behaviour.ts";
-import { type Message, namePrefix } from "./message.ts";
 
 // ── Emit ────────────────────────────────────────────────────────────────────────────────────
 

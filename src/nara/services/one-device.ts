@@ -16,8 +16,13 @@ import { accept } from "../base/outcome.ts";
 import { decodeGo, safeInt, struct, text, type ValueOf } from "../codec/go-types.ts";
 import { hashId } from "../codec/hash-id.ts";
 import { utf8 } from "../codec/utf8.ts";
-import { type Behaviour, behaviour, type Envelope, type Self } from "../runtime/behaviour.ts";
-import { onlyInRuntimeMessages } from "../runtime/message.ts";
+import {
+  type Behaviour,
+  behaviour,
+  type Envelope,
+  onlyInRuntimeMessages,
+  type Self,
+} from "../runtime/behaviour.ts";
 import { type Service, service } from "../runtime/service.ts";
 import { notRetained, once, signed, toPlaza, verified } from "../runtime/stages.ts";
 

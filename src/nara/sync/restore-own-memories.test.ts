@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { chooseCrypto } from "../../adapters/crypto/choose-crypto.ts";
+import { chooseCrypto } from "../../adapters/crypto/web-crypto.ts";
 import { noMesh } from "../../adapters/no-mesh.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { newSyncEvent } from "../events/sync-event.ts";

@@ -8,8 +8,7 @@
  */
 
 import type { Random } from "../base/ports.ts";
-import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
-import { oldestFirst } from "../events/time-order.ts";
+import { actorOf, oldestFirst, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import { createSamplePool, isSamplePool } from "../ledger/sample-pool.ts";
 import { type EventFilter, matcherOf, noFilter } from "./event-filter.ts";
 

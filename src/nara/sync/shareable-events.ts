@@ -7,8 +7,7 @@
 
 import { maxSyncEvents } from "../base/limits.ts";
 import { isEvidence } from "../events/social.ts";
-import { encodeSyncEvent, type SyncEvent } from "../events/sync-event.ts";
-import { oldestFirst } from "../events/time-order.ts";
+import { encodeSyncEvent, oldestFirst, type SyncEvent } from "../events/sync-event.ts";
 import type { OnlineState } from "../identity/looks.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { matcherOf } from "./event-filter.ts";

@@ -9,8 +9,7 @@ import { noSharing } from "../base/sharing.ts";
 import { encodeGo, int64, text } from "../codec/go-types.ts";
 import type { JsonRefusal } from "../codec/json-reader.ts";
 import { syncResponse } from "../events/event-messages.ts";
-import { encodeSyncEvent, type SyncEvent } from "../events/sync-event.ts";
-import { hasIdField, withKnownId } from "../events/unsigned-fields.ts";
+import { encodeSyncEvent, hasIdField, type SyncEvent, withKnownId } from "../events/sync-event.ts";
 import {
   type Author,
   type EventList,

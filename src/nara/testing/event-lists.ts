@@ -4,9 +4,9 @@
  */
 import type { KeyPair } from "../base/ports.ts";
 import { encodeGo, int64, list, omitEmpty, struct, text } from "../codec/go-types.ts";
-import { eventKinds } from "../events/event-kinds.ts";
 import {
   encodeSyncEvent,
+  eventKinds,
   type SyncEvent,
   type WireEvent,
   wireEvent,

@@ -3,26 +3,24 @@
  * the mesh are simulated. Peers have identities and can sign, so their messages pass all stages, as
  * if they came from the network.
  */
-
 import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
 import type { MeshTransport } from "../base/mesh-transport.ts";
 import { accept, refuse } from "../base/outcome.ts";
 import type { Crypto, KeyPair, LogLine, Plaza } from "../base/ports.ts";
 import { encodeBase64 } from "../codec/base64.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
-import type { EventKindName, Payloads } from "../events/event-kinds.ts";
 import {
+  type EventKindName,
   encodeSyncEvent,
   newSyncEvent,
+  type Payloads,
   type SyncEvent,
   signSyncEvent,
 } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
 import { createVault, type Vault } from "../identity/seal.ts";
 import { signResponse } from "../mesh/auth.ts";
-import type { Behaviour, Self } from "../runtime/behaviour.ts";
-import type { EventBehaviour } from "../runtime/event-behaviour.ts";
-import type { Draft } from "../runtime/message.ts";
+import type { Behaviour, Draft, EventBehaviour, Self } from "../runtime/behaviour.ts";
 import type { Verdict } from "../runtime/pipelines.ts";
 import type { AnyBehaviour } from "../runtime/registry.ts";
 import { createRuntime, type Runtime, type RuntimeParts } from "../runtime/runtime.ts";

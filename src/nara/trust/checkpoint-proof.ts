@@ -5,7 +5,7 @@
  * docs/reference/protocol/mesh-runtime-checkpoints.md §5, Weaknesses 1).
  */
 
-import type { Refusal } from "../base/drops.ts";
+import type { DropReason, Refusal } from "../base/drops.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { SignatureClaim } from "../base/ports.ts";
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
@@ -119,3 +119,10 @@ function whySubjectNotKnown(
     ? { reason: "id_conflict" }
     : { reason: "unknown_subject", missingId: id };
 }
+
+const reasons = ["unknown_subject", "unknown_voter", "untrusted_voters"] as const;
+
+/** How many checkpoints were dropped because their subject is unknown, or too few voters are trusted. */
+export const countUnprovedCheckpoints = (
+  droppedFor: (reason: DropReason) => number | undefined,
+): number => reasons.reduce((sum, reason) => sum + (droppedFor(reason) ?? 0), 0);

@@ -2,8 +2,14 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { encodeBase64 } from "../codec/base64.ts";
-import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
-import { eventId, newSyncEvent, type SyncEvent, signSyncEvent } from "../events/sync-event.ts";
+import {
+  type EventKindName,
+  eventId,
+  eventKinds,
+  newSyncEvent,
+  type SyncEvent,
+  signSyncEvent,
+} from "../events/sync-event.ts";
 import { createEventGate } from "./gate.ts";
 import { createKeyring } from "./keyring.ts";
 

@@ -6,7 +6,6 @@
  * proved (docs/reference/differences.md, Trust;
  * docs/reference/protocol/events-and-ledger.md §3, §4, Traps).
  */
-
 import { createTextHasher } from "#sha256";
 import type { Refusal } from "../base/drops.ts";
 import { maxFutureNs } from "../base/limits.ts";
@@ -14,18 +13,51 @@ import { msOf } from "../base/nanoseconds.ts";
 import type { Clock, Crypto, SignatureClaim } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { decodeBase64, decodeBase64Into, encodeBase64 } from "../codec/base64.ts";
-import { whyNotAccepted } from "../events/acceptance.ts";
-import { isSigned, kindOf, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
-import { withoutUnsignedFields } from "../events/unsigned-fields.ts";
-import { alreadyChecked } from "../ledger/ledger-types.ts";
+import {
+  isSigned,
+  kindOf,
+  type SyncEvent,
+  type SyncEventOf,
+  whyNotAccepted,
+  withoutUnsignedFields,
+} from "../events/sync-event.ts";
+import { alreadyChecked, type CheckedEvent } from "../ledger/ledger-types.ts";
 import {
   type CheckpointProofParts,
   provesCheckpoint,
   type VoteClaim,
   votesToVerify,
 } from "./checkpoint-proof.ts";
-import type { IntakeSource, Judgement } from "./judgement.ts";
 import type { Keyring } from "./keyring.ts";
+
+/**
+ * How an event arrived. Zines, sync responses and imports are lists that a nara signed. `from` is
+ * its name, and the signature has been verified.
+ */
+export type IntakeSource =
+  | { readonly path: "plaza" | "direct" | "ledger-response" }
+  | { readonly path: "zine" | "sync" | "import"; readonly from: string };
+
+/**
+ * | judgement | meaning |
+ * |---|---|
+ * | proven | the author signed it, or enough known voters did |
+ * | vouched | nobody signed it, but the nara `voucher` signed the list that contains it |
+ * | reason | it is refused for this reason |
+ */
+export type Judgement =
+  | {
+      readonly proof: "proven";
+      readonly event: CheckedEvent;
+      /** The key that has verified it, base64. "" for checkpoints. */
+      readonly signedWith: string;
+      /** The id in a hey_there or chau, which no signature covers; "" for none. */
+      readonly claimedId: string;
+      /** The valid votes of a checkpoint. */
+      readonly votes?: readonly VoteClaim[];
+    }
+  | { readonly proof: "vouched"; readonly event: CheckedEvent; readonly voucher: string }
+  | Refusal;
 
 export interface EventGateParts {
   readonly clock: Pick<Clock, "nowNs">;

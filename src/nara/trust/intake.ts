@@ -5,22 +5,19 @@
  * While the signatures of one slice are verified, the next one is prepared.
  */
 
+import { setNewest } from "../base/bounded-map.ts";
 import type { DropReason, Refusal } from "../base/drops.ts";
 import { maxBatchEvents } from "../base/limits.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
 import type { Clock, ErasedNaras } from "../base/ports.ts";
-import type { Sharing } from "../base/sharing.ts";
-import { noSharing } from "../base/sharing.ts";
+import { noSharing, type Sharing } from "../base/sharing.ts";
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
 import { bringsKey, kindOf, mentionsOf, namesIn, type SyncEvent } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
 import type { AddOptions, AddRefusal, Ledger } from "../ledger/ledger-types.ts";
-import type { EventGate } from "./gate.ts";
-import type { IgnoredTeases } from "./ignored-teases.ts";
-import type { IntakeSource, Judgement } from "./judgement.ts";
+import type { EventGate, IntakeSource, Judgement } from "./gate.ts";
 import type { Keyring } from "./keyring.ts";
 import { remembers } from "./personality-filter.ts";
-import { createSubjectLimiter, observationLimits } from "./subject-limiter.ts";
 
 export interface IntakeParts {
   readonly gate: EventGate;
@@ -311,3 +308,85 @@ const reporterOf = (judged: BelievedEvent): string =>
 
 /** Old events come in any order. Their number is limited only by the ledger. */
 const isLive = ({ path }: IntakeSource): boolean => path !== "sync" && path !== "import";
+
+/**
+ * Limits the number of events about one nara within a period of event time, whoever sent them
+ * (docs/reference/protocol/events-and-ledger.md §5, rate limit).
+ */
+export interface SubjectLimiter {
+  /**
+   * Counts an event about `subject` with time `tS`, Unix seconds. Returns false, and does not count
+   * it, if there are too many.
+   */
+  allow(subject: string, tS: number): boolean;
+}
+
+interface SubjectLimits {
+  readonly events: number;
+  readonly windowS: number;
+  /**
+   * Number of subjects for which events are counted. If there are more, the least recently used one
+   * is forgotten.
+   */
+  readonly subjects: number;
+}
+
+/** Limits of the reference, which never applies them. The limit on subjects is an addition. */
+export const observationLimits: SubjectLimits = { events: 10, windowS: 300, subjects: 2000 };
+
+/** @param counted stores the times of the counted events, by subject */
+export function createSubjectLimiter(
+  { events, windowS, subjects }: SubjectLimits,
+  counted = new Map<string, readonly number[]>(),
+): SubjectLimiter {
+  return {
+    allow(subject, tS) {
+      // Later events count too. Otherwise a sender could avoid the limit with old dates.
+      const within = (counted.get(subject) ?? []).filter((earlierS) => earlierS >= tS - windowS);
+      if (within.length >= events) return false;
+      setNewest(counted, subject, [...within, tS], subjects);
+      return true;
+    },
+  };
+}
+
+/**
+ * The teases of or by this nara that its personality ignores (personality-filter.ts). They are not in
+ * the ledger or in zines, and change no opinion. They are kept here because the owner of the nara
+ * wants to know who teased it, and whom it teased.
+ */
+export interface IgnoredTeases {
+  /** Whether the event is a tease of or by this nara. */
+  isWanted(event: SyncEvent): boolean;
+  /** @param event proven, and wanted */
+  add(event: SyncEvent): void;
+  get(id: string): SyncEvent | undefined;
+  /** Forgets the teases of and by this nara. */
+  forget(name: string): void;
+  /** In the order in which they arrived. */
+  all(): readonly SyncEvent[];
+}
+
+const maxTeases = 200;
+
+export function createIgnoredTeases(
+  me: string,
+  onAdd: (tease: SyncEvent) => void = () => {},
+): IgnoredTeases {
+  const teases = new Map<string, SyncEvent>();
+  return {
+    isWanted: ({ kind, payload }) =>
+      kind === "social" &&
+      payload.type === "tease" &&
+      (payload.target === me || payload.actor === me),
+    add(event) {
+      setNewest(teases, event.id, event, maxTeases);
+      onAdd(event);
+    },
+    get: (id) => teases.get(id),
+    forget(name) {
+      for (const [id, tease] of teases) if (namesIn(tease).includes(name)) teases.delete(id);
+    },
+    all: () => [...teases.values()],
+  };
+}

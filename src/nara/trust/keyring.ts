@@ -10,8 +10,9 @@
 import type { DropReason } from "../base/drops.ts";
 import { createFairStore } from "../base/fair-store.ts";
 import { createListeners } from "../base/listeners.ts";
-import type { ErasedNaras } from "../base/ports.ts";
+import type { Crypto, ErasedNaras, SignatureClaim } from "../base/ports.ts";
 import { isTrustedTier, type TierOf, type TrustTier } from "../base/tiers.ts";
+import { decodeBase64 } from "../codec/base64.ts";
 
 export interface KeyConflict {
   readonly name: string;
@@ -281,4 +282,25 @@ export function createKeyring(
       return byName.size;
     },
   };
+}
+
+export interface ListSignatureParts {
+  readonly keyring: Pick<Keyring, "keyOf" | "confirm">;
+  readonly crypto: Pick<Crypto, "verify">;
+}
+
+/**
+ * Whether the pinned key of this name has signed a zine or a sync response. The signature covers the name, so the name is
+ * proven afterwards. False if the name got another key during the verification.
+ */
+export async function verifyListAndConfirmName(
+  { keyring, crypto }: ListSignatureParts,
+  name: string,
+  claimOf: (publicKey: Uint8Array) => SignatureClaim | undefined,
+): Promise<boolean> {
+  const key = keyring.keyOf(name) ?? "";
+  const publicKey = decodeBase64(key);
+  const claim = publicKey && claimOf(publicKey);
+  const isValid = claim !== undefined && (await crypto.verify([claim]))[0] === true;
+  return isValid && keyring.confirm(name, key);
 }

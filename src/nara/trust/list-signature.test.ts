@@ -2,8 +2,7 @@ import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { listClaim, signList } from "../sync/event-list.ts";
 import { personNamed } from "../testing/mesh-nara.ts";
-import { createKeyring } from "./keyring.ts";
-import { verifyListAndConfirmName } from "./list-signature.ts";
+import { createKeyring, verifyListAndConfirmName } from "./keyring.ts";
 
 const bob = personNamed("bob");
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createSubjectLimiter } from "./subject-limiter.ts";
+import { createSubjectLimiter } from "./intake.ts";
 
 const limits = { events: 2, windowS: 300, subjects: 3 };
 

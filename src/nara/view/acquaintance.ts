@@ -6,7 +6,7 @@ import type { Ledger } from "../ledger/ledger-types.ts";
 import { type FactReader, provenOnly } from "../ledger/queries.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import type { CloutGiver } from "../projections/clout.ts";
-import type { IgnoredTeases } from "../trust/ignored-teases.ts";
+import type { IgnoredTeases } from "../trust/intake.ts";
 import { canGuessOpinions, cloutAccordingTo, type ScoresByGuide } from "./clout-of-others.ts";
 import type { AcquaintanceView } from "./view.ts";
 

@@ -2,8 +2,8 @@
 import { msOf } from "../base/nanoseconds.ts";
 import type { CurrentTexts, Texts } from "../base/texts.ts";
 import type { EventDescription } from "../events/event-kind.ts";
-import { jokeKeyOfReason } from "../events/joke-keys.ts";
 import { isEvidence, isNotice, isOwnIdea, socialAction } from "../events/social.ts";
+import { jokeKeyOfReason } from "../events/social-reasons.ts";
 import { actorOf, describeEvent, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import type { TimelineEntry } from "./view.ts";

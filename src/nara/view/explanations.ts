@@ -6,18 +6,18 @@ import {
   bringsKey,
   encodeSyncEvent,
   isSigned,
+  newestFirst,
   type SyncEvent,
   targetOf,
 } from "../events/sync-event.ts";
-import { newestFirst } from "../events/time-order.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { foldLife, provenOnlineMs, unknownLife } from "../life/fold.ts";
 import { foldInput, type Life, type LifeInput, type Lives, lifeFrom } from "../life/lives.ts";
 import { pastFromReports } from "../life/past.ts";
 import { reportedUptime, reportsAbout } from "../life/reports.ts";
 import type { Projections } from "../projections/projections.ts";
-import type { IgnoredTeases } from "../trust/ignored-teases.ts";
-import type { IntakeSource } from "../trust/judgement.ts";
+import type { IntakeSource } from "../trust/gate.ts";
+import type { IgnoredTeases } from "../trust/intake.ts";
 import { type EntryParts, entryOf } from "./event-entries.ts";
 import {
   type Belief,

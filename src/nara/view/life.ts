@@ -1,6 +1,6 @@
 /** How a nara lives: when it was online, who its friends are, and its place on the ladder of clout. */
 import type { Lives } from "../life/lives.ts";
-import { uptimePeriods } from "../life/uptime-periods.ts";
+import { uptimePeriods } from "../life/reports.ts";
 import type { Projections } from "../projections/projections.ts";
 import type { CloutLadderParts } from "./clout-ladder.ts";
 import type { LifeView } from "./view.ts";

@@ -8,7 +8,7 @@ import { createProjections } from "../projections/projections.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { createWatchedLives } from "../testing/watched-lives.ts";
-import { createIgnoredTeases } from "../trust/ignored-teases.ts";
+import { createIgnoredTeases } from "../trust/intake.ts";
 import { createDetails } from "./details.ts";
 import { createRecall, type RecallParts } from "./recall.ts";
 import { type MemoryQuery, maxReasonsShown, type TimelineEntry } from "./view.ts";

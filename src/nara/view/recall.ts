@@ -3,7 +3,7 @@
  * it remembers and has forgotten.
  */
 
-import type { EventKindName } from "../events/event-kinds.ts";
+import type { EventKindName } from "../events/sync-event.ts";
 import type { MemoryMode } from "../identity/memory-mode.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { createDetails, type Details, type DetailsParts } from "./details.ts";

@@ -4,8 +4,8 @@
  * combines these types.
  */
 
-import type { EventKindName } from "../events/event-kinds.ts";
 import type { TeaseReason } from "../events/quips.ts";
+import type { EventKindName } from "../events/sync-event.ts";
 import type { CharacterId } from "../identity/characters.ts";
 import type { Aura, Barrio, OnlineState, Personality } from "../identity/looks.ts";
 import type { MemoryMode } from "../identity/memory-mode.ts";
@@ -16,7 +16,7 @@ import type { TimelineNote } from "../runtime/timeline-note.ts";
 import type { ZineCounts } from "../services/gossip/gossip.ts";
 import type { RecoveryView } from "../services/history/history.ts";
 import type { CloutPlace } from "../services/own-clout/own-clout-view.ts";
-import type { IntakeSource } from "../trust/judgement.ts";
+import type { IntakeSource } from "../trust/gate.ts";
 
 export type { DropCount } from "../base/drops.ts";
 export type { Aura, Barrio, OnlineState, Personality } from "../identity/looks.ts";

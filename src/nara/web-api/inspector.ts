@@ -13,11 +13,10 @@ import {
   type SyncEvent,
   type SyncEventOf,
   targetOf,
+  withKnownId,
 } from "../events/sync-event.ts";
-import { withKnownId } from "../events/unsigned-fields.ts";
 import { latestCheckpointOf } from "../ledger/queries.ts";
-import { reportedPresence } from "../life/reports.ts";
-import { type UptimePeriod, uptimePeriods } from "../life/uptime-periods.ts";
+import { reportedPresence, type UptimePeriod, uptimePeriods } from "../life/reports.ts";
 import { jsonText, queryValue, textAnswer } from "../mesh/http.ts";
 import { isVerifiedVoter } from "../trust/checkpoint-proof.ts";
 import {

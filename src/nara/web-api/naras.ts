@@ -5,7 +5,7 @@
 import { nsPerS } from "../base/nanoseconds.ts";
 import { goFloat, goMap, goString } from "../codec/go-json.ts";
 import { encodeGo } from "../codec/go-types.ts";
-import { oldestFirst } from "../events/time-order.ts";
+import { oldestFirst } from "../events/sync-event.ts";
 import { onlineState } from "../life/reports.ts";
 import { jsonText, notFound } from "../mesh/http.ts";
 import {

@@ -12,7 +12,7 @@ import {
 import {
   parseUrlWithCredentials,
   type UrlWithCredentials,
-} from "../../adapters/url-credentials.ts";
+} from "../../adapters/plaza/plaza-url.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { errorReason } from "../base/error-code.ts";

@@ -8,7 +8,7 @@ import { createConnection, isIP } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect as connectTls } from "node:tls";
 import { connect, type NatsConnection, PermissionViolationError } from "@nats-io/transport-node";
-import type { UrlWithCredentials } from "../../adapters/url-credentials.ts";
+import type { UrlWithCredentials } from "../../adapters/plaza/plaza-url.ts";
 import { errorMessage } from "../../nara/base/error-message.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";

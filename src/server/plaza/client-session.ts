@@ -17,8 +17,8 @@ import mqttPacket, {
   type ISubscription,
   type Packet,
 } from "mqtt-packet";
-import { noBrokerCode } from "../../adapters/plaza/reasons.ts";
-import { keptChauTopic } from "../../adapters/plaza/village-connection.ts";
+import { noBrokerCode } from "../../adapters/plaza/mqtt-plaza.ts";
+import { keptChauTopic } from "../../adapters/server-connection.ts";
 import type { PlazaQos } from "../../nara/base/ports.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";

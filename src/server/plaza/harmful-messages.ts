@@ -26,7 +26,7 @@ import {
 import { refuseJson } from "../../nara/codec/json-reader.ts";
 import { utf8Length } from "../../nara/codec/utf8.ts";
 import type { EventKind } from "../../nara/events/event-kind.ts";
-import { type EventPayload, eventKinds } from "../../nara/events/event-kinds.ts";
+import { type EventPayload, eventKinds } from "../../nara/events/sync-event.ts";
 import type { Coordinate } from "../../nara/identity/barrio.ts";
 import { highestBuzz, lowestBuzz } from "../../nara/neighbours/buzz.ts";
 import { coordinatesOnWire } from "../../nara/neighbours/status.ts";

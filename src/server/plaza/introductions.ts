@@ -4,13 +4,13 @@
  */
 import type { SignatureClaim } from "../../nara/base/ports.ts";
 import { decodeBase64 } from "../../nara/codec/base64.ts";
-import { whyNotAccepted } from "../../nara/events/acceptance.ts";
 import {
   decodeSyncEvent,
   eventId,
   isSigned,
   type SyncEventOf,
   signedDigest,
+  whyNotAccepted,
 } from "../../nara/events/sync-event.ts";
 
 export interface NaraKey {

@@ -7,11 +7,11 @@
  */
 
 import { LRUCache } from "lru-cache";
-import { leftReason } from "../../adapters/plaza/reasons.ts";
-import { keptChauTopic } from "../../adapters/plaza/village-connection.ts";
+import { leftReason } from "../../adapters/plaza/mqtt-plaza.ts";
+import { keptChauTopic } from "../../adapters/server-connection.ts";
 import type { Plaza, PlazaAttempt, PlazaLink, PlazaQos } from "../../nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { chauTopic } from "../../nara/events/chau.ts";
+import { chauTopic } from "../../nara/events/presence.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { createTokenBucket, type TokenBucket } from "../base/token-bucket.ts";
@@ -27,8 +27,7 @@ import { maxIntroductionBytes } from "./introductions.ts";
 import { createKeptChaus, type KeptChaus, returnToPlazaMs } from "./kept-chaus.ts";
 import { sendersOf } from "./senders.ts";
 import type { Uplink } from "./uplink.ts";
-import type { VillageId } from "./village-id.ts";
-import { labelOf, limitsOf } from "./village-id.ts";
+import { labelOf, limitsOf, type VillageId } from "./village-id.ts";
 
 export interface ServerPlaza extends Plaza {
   /** @param recentMessagesOn what this client gets when it subscribes with exactly this filter */

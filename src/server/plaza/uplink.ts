@@ -8,8 +8,9 @@
  * | moving | it tries each address once, the next one first. The naras here stay connected |
  * | lost | none has answered. The naras here are disconnected and told why. It goes on trying |
  */
-import { newClientId } from "../../adapters/plaza/client-ids.ts";
+
 import { createNodePlaza } from "../../adapters/plaza/mqtt-node.ts";
+import { newClientId } from "../../adapters/plaza/mqtt-plaza.ts";
 import type { PlazaUrl } from "../../adapters/plaza/plaza-url.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";

@@ -8,7 +8,7 @@ import { LRUCache } from "lru-cache";
 import type { MeshHint } from "../../nara/base/mesh-transport.ts";
 import type { ErasedNaras, Plaza, PlazaFrame } from "../../nara/base/ports.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
-import { heyThereTopic } from "../../nara/events/hey-there.ts";
+import { heyThereTopic } from "../../nara/events/presence.ts";
 import { createPlazaConnection } from "../../nara/runtime/plaza-connection.ts";
 import { authorityOfMeshIp } from "../base/authority.ts";
 import type { ServerContext } from "../base/context.ts";

@@ -6,7 +6,7 @@
 import { createPublicKey, diffieHellman, generateKeyPairSync, type KeyObject } from "node:crypto";
 import { ed25519 } from "@noble/curves/ed25519.js";
 import * as v from "valibot";
-import { isCornerCase } from "../../adapters/crypto/encodings.ts";
+import { isCornerCase } from "../../adapters/crypto/noble-crypto.ts";
 import type { Guide } from "../../nara/base/mesh-transport.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";

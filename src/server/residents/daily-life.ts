@@ -8,7 +8,7 @@ import { msOf } from "../../nara/base/nanoseconds.ts";
 import { pick } from "../../nara/base/pick.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { shuffled } from "../../nara/base/shuffled.ts";
-import { stamps } from "../../nara/events/stamps.ts";
+import { stamps } from "../../nara/events/social-reasons.ts";
 import { type Entertainer, type Troupe, tellWitnesses } from "./troupe.ts";
 import type { Welcomer } from "./welcome.ts";
 

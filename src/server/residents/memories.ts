@@ -1,5 +1,4 @@
 /** Reads the residents' memories from a file at the start, and writes them to a file. */
-
 import { createReadStream, existsSync } from "node:fs";
 import { access, constants } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
@@ -15,7 +14,7 @@ import {
   type RestoreReport,
   restoreMemories,
 } from "../../nara/sync/dump.ts";
-import { countUnprovedCheckpoints } from "../../nara/trust/unproved-checkpoints.ts";
+import { countUnprovedCheckpoints } from "../../nara/trust/checkpoint-proof.ts";
 import { errorReason } from "../base/error-code.ts";
 import { replaceFile } from "../base/replace-file.ts";
 import type { Options } from "../options/options.ts";

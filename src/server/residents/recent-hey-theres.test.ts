@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { heyThereTopic } from "../../nara/events/hey-there.ts";
+import { heyThereTopic } from "../../nara/events/presence.ts";
 import { newSyncEvent } from "../../nara/events/sync-event.ts";
 import { createLedger } from "../../nara/ledger/ledger.ts";
 import { addEvent } from "../../nara/testing/add-event.ts";

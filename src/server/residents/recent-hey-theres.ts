@@ -3,10 +3,8 @@
  * residents. Their ledgers end with the chaus, so they would count every howdy and newspaper as another restart.
  * So the plaza sends them these hey_theres when they subscribe (docs/explanation/trust-and-life.md).
  */
-import { heyThereTopic } from "../../nara/events/hey-there.ts";
-import { encodeSyncEvent } from "../../nara/events/sync-event.ts";
-import { newestFirst } from "../../nara/events/time-order.ts";
-import { withKnownId } from "../../nara/events/unsigned-fields.ts";
+import { heyThereTopic } from "../../nara/events/presence.ts";
+import { encodeSyncEvent, newestFirst, withKnownId } from "../../nara/events/sync-event.ts";
 import type { Ledger } from "../../nara/ledger/ledger-types.ts";
 import type { Keyring } from "../../nara/trust/keyring.ts";
 

@@ -5,7 +5,7 @@ import type { SecureContextOptions } from "node:tls";
 import { getRequestListener } from "@hono/node-server";
 import { Hono } from "hono";
 import { WebSocketServer } from "ws";
-import { messageBounds } from "../../adapters/plaza/message-bounds.ts";
+import { messageBounds } from "../../adapters/plaza/mqtt-node.ts";
 import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
 import { copyText } from "../../nara/codec/json-reader.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";

@@ -3,7 +3,7 @@ import * as englishLines from "../../locales/en/resident-lines.ts";
 import * as englishScene from "../../locales/en/scene.ts";
 import * as spanishLines from "../../locales/es/resident-lines.ts";
 import * as spanishScene from "../../locales/es/scene.ts";
-import { jokeKeyOfReason } from "../../nara/events/joke-keys.ts";
+import { jokeKeyOfReason } from "../../nara/events/social-reasons.ts";
 import { withJoke } from "./with-joke.ts";
 
 const jokeTexts = { ...englishScene.jokes, about: englishLines.jokes };

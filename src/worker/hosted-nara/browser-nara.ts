@@ -1,7 +1,7 @@
 /** Creates naras with this browser's cryptography, connections and storage. */
 
 import * as v from "valibot";
-import { chooseCrypto } from "../../adapters/crypto/choose-crypto.ts";
+import { chooseCrypto } from "../../adapters/crypto/web-crypto.ts";
 import { connectToServer, subscribingAfter } from "../../adapters/server-connection.ts";
 import type { ServerTime } from "../../adapters/server-time.ts";
 import { errorMessage } from "../../nara/base/error-message.ts";

@@ -30,7 +30,7 @@ export interface TestBroker {
 }
 
 /**
- * The nara's name in a client id. The rest of the id is random (src/adapters/plaza/client-ids.ts).
+ * The nara's name in a client id. The rest of the id is random (src/adapters/plaza/mqtt-plaza.ts).
  */
 const nameIn = (clientId: string): string => clientId.replace(/-[0-9a-f]{24}$/, "");
 

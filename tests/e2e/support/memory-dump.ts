@@ -3,9 +3,10 @@ import { createHash } from "node:crypto";
 import { createNobleCrypto } from "../../../src/adapters/crypto/noble-crypto.ts";
 import { createServerCrypto } from "../../../src/adapters/crypto/server-crypto.ts";
 import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
-import type { EventKindName, Payloads } from "../../../src/nara/events/event-kinds.ts";
 import {
+  type EventKindName,
   newSyncEvent,
+  type Payloads,
   type SyncEvent,
   signSyncEvent,
 } from "../../../src/nara/events/sync-event.ts";

@@ -14,15 +14,14 @@ import { createTunnelClient } from "../../../src/adapters/mesh/tunnel-client.ts"
 import { createSystemRandom } from "../../../src/adapters/random.ts";
 import type { MeshHandler, MeshRequest } from "../../../src/nara/base/mesh-transport.ts";
 import { encodeBase64 } from "../../../src/nara/codec/base64.ts";
-import { heyThereTopic } from "../../../src/nara/events/hey-there.ts";
+import { heyThereTopic } from "../../../src/nara/events/presence.ts";
 import {
   encodeSyncEvent,
   newSyncEvent,
   signSyncEvent,
 } from "../../../src/nara/events/sync-event.ts";
 import { decodeFrame, encodeFrame, type TunnelFrame } from "../../../src/tunnel/frames.ts";
-import type { VillageWish } from "../../../src/tunnel/handshake.ts";
-import { answerChallenge } from "../../../src/tunnel/handshake.ts";
+import { answerChallenge, type VillageWish } from "../../../src/tunnel/handshake.ts";
 import { startServer } from "./server.ts";
 
 const crypto = createNobleCrypto();

@@ -7,7 +7,7 @@ import { decodeGoStream } from "../../codec/go-types.ts";
 import { bringsKey, fromWire, wireEvent } from "../../events/sync-event.ts";
 import { runInTurns } from "../../sync/event-list.ts";
 import { checkZine, readZine, takeZine, writeZine, zineClaim } from "../../sync/zine.ts";
-import { verifyListAndConfirmName } from "../../trust/list-signature.ts";
+import { verifyListAndConfirmName } from "../../trust/keyring.ts";
 import {
   emptyAnswer,
   jsonText,

@@ -2,7 +2,6 @@
  * `/api/events/import`: the owner sends events from a backup, signed with the key of this nara. All answers
  * are unsigned JSON, also refusals (mesh-runtime-checkpoints §1).
  */
-
 import { createBoundedSet } from "../../base/bounded-set.ts";
 import { isSuspicious } from "../../base/drops.ts";
 import { maxBatchBytes, maxFrameBytes } from "../../base/limits.ts";
@@ -24,7 +23,7 @@ import {
   readListMessage,
   runInTurns,
 } from "../../sync/event-list.ts";
-import { countUnprovedCheckpoints } from "../../trust/unproved-checkpoints.ts";
+import { countUnprovedCheckpoints } from "../../trust/checkpoint-proof.ts";
 import { jsonAnswer, methodNotAllowed } from "../http.ts";
 import type { Endpoint, EndpointParts } from "./endpoint.ts";
 

@@ -37,13 +37,14 @@ import {
   behaviour,
   drop,
   type Envelope,
+  type Message,
+  onlyInRuntimeMessages,
   proceed,
   type ReceiveContext,
   type ReceiveStage,
   type StageResult,
   type StageTools,
 } from "../../runtime/behaviour.ts";
-import { type Message, onlyInRuntimeMessages } from "../../runtime/message.ts";
 import {
   byId,
   notMyOwn,

@@ -1,5 +1,5 @@
 /** What a page shows about friends. Times are Unix milliseconds. */
-import { jokeKeyOfReason } from "../../events/joke-keys.ts";
+import { jokeKeyOfReason } from "../../events/social-reasons.ts";
 import type { DreamPicture } from "../../user-data/dream-picture.ts";
 import type { UserData } from "../../user-data/user-data.ts";
 import type { Score } from "../rock-paper-scissors.ts";
@@ -43,7 +43,7 @@ export interface MomentView {
   readonly atMs: number;
   readonly isMine: boolean;
   readonly state: MailState;
-  /** The text of a letter, the key of the joke of a tease (events/joke-keys.ts), or the id of a game. */
+  /** The text of a letter, the key of the joke of a tease (events/social-reasons.ts), or the id of a game. */
   readonly text: string;
   /** The picture in a letter, whose text is then the caption. */
   readonly dream?: DreamPicture | undefined;

@@ -13,7 +13,7 @@ import { msOf } from "../../base/nanoseconds.ts";
 import { apiLimits, type SendResult } from "../../base/server-api.ts";
 import { browserBadge } from "../../identity/flair.ts";
 import { createBackgroundTask } from "../../runtime/background-task.ts";
-import { namePrefix } from "../../runtime/message.ts";
+import { namePrefix } from "../../runtime/behaviour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { type Friend, isBlocked, listFriends } from "./contacts.ts";
 import {

@@ -5,8 +5,7 @@
  */
 
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
-import type { SocialPayload } from "../../events/social.ts";
-import { social } from "../../events/social.ts";
+import { type SocialPayload, social } from "../../events/social.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";
 import { canCall } from "../../neighbours/reachable.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
@@ -24,7 +23,7 @@ export interface Delivery {
   readonly way: DeliveryWay;
   /**
    * Whether the other nara keeps the event, for the way `direct`. It does not if its personality
-   * ignores such events. Its owner sees a tease in any case (trust/ignored-teases.ts).
+   * ignores such events. Its owner sees a tease in any case (trust/intake.ts).
    */
   readonly isKept: boolean;
 }

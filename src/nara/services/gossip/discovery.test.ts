@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { accept } from "../../base/outcome.ts";
-import { heyThere, heyTherePayload } from "../../events/hey-there.ts";
+import { heyThere, heyTherePayload } from "../../events/presence.ts";
 import { service } from "../../runtime/service.ts";
 import { createMockRuntime, mockAddressOf } from "../../testing/mock-runtime.ts";
 import { createDiscovery } from "./discovery.ts";

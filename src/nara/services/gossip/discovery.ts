@@ -9,7 +9,7 @@ import type { MeshHint } from "../../base/mesh-transport.ts";
 import type { Outcome } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { shuffled } from "../../base/shuffled.ts";
-import { seen } from "../../events/seen.ts";
+import { seen } from "../../events/presence.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
 import { pinIfConfirmed, relayAsIntroducer } from "../../mesh/resolve-key.ts";

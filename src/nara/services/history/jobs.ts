@@ -2,7 +2,7 @@
  * Everything that a nara fetches with `pull`. The numbers for the start and for the background are those of the
  * reference (docs/reference/protocol/presence-and-life.md §3; mesh-runtime-checkpoints.md §5, Boot sync).
  */
-import { eventKinds } from "../../events/event-kinds.ts";
+import { eventKinds } from "../../events/sync-event.ts";
 import type { MemoryMode } from "../../identity/memory-mode.ts";
 import { withoutEvidence } from "../../sync/event-filter.ts";
 import type { PullBudget, PullJob } from "./pull.ts";

@@ -15,10 +15,10 @@ import {
   behaviour,
   drop,
   type Envelope,
+  onlyInRuntimeMessages,
   proceed,
   type ReceiveStage,
 } from "../../runtime/behaviour.ts";
-import { onlyInRuntimeMessages } from "../../runtime/message.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
 import { notMyOwn, notRetained, rateLimited, toPlaza } from "../../runtime/stages.ts";
 import {

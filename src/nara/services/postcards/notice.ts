@@ -21,11 +21,11 @@ import {
   behaviour,
   drop,
   type Envelope,
+  onlyInRuntimeMessages,
   proceed,
   type ReceiveContext,
   type ReceiveStage,
 } from "../../runtime/behaviour.ts";
-import { onlyInRuntimeMessages } from "../../runtime/message.ts";
 import { notMyOwn, notRetained, toPlaza, verified } from "../../runtime/stages.ts";
 import { digestAt, hopsOf } from "./chain.ts";
 

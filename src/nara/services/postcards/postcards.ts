@@ -24,7 +24,7 @@ import { lowestTier, trustTiers } from "../../base/tiers.ts";
 import { decodeBase64 } from "../../codec/base64.ts";
 import { cleanText } from "../../codec/written-text.ts";
 import { social } from "../../events/social.ts";
-import { type Stamp, stamps } from "../../events/stamps.ts";
+import { type Stamp, stamps } from "../../events/social-reasons.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
 import type { Postcard } from "../../mesh/protocol.ts";

@@ -3,7 +3,7 @@
  * example because the browser quits. (docs/explanation/hosts.md)
  */
 import type { Cancel } from "../../base/ports.ts";
-import { chau, chauPayload } from "../../events/chau.ts";
+import { chau, chauPayload } from "../../events/presence.ts";
 import { encodeSyncEvent } from "../../events/sync-event.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 

@@ -6,11 +6,9 @@
 import type { DropReason } from "../../base/drops.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
-import { chau } from "../../events/chau.ts";
-import { heyThere } from "../../events/hey-there.ts";
+import { chau, heyThere } from "../../events/presence.ts";
 import { isEvidence, social } from "../../events/social.ts";
-import type { SyncEvent, SyncEventOf } from "../../events/sync-event.ts";
-import { oldestFirst } from "../../events/time-order.ts";
+import { oldestFirst, type SyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
 import { isAbsent, provenOnlineMs } from "../../life/fold.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
 import {
@@ -20,7 +18,7 @@ import {
   type Neighbour,
 } from "../../neighbours/neighbour.ts";
 import type { NaraStatus } from "../../neighbours/status.ts";
-import type { Message } from "../../runtime/message.ts";
+import type { Message } from "../../runtime/behaviour.ts";
 import type { EventArrival } from "../../runtime/service.ts";
 import { withoutBadTrend } from "../trends/trend-names.ts";
 import { type Howdy, namesInHowdy } from "./howdy.ts";

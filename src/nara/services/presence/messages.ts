@@ -6,8 +6,12 @@
 import { accept } from "../../base/outcome.ts";
 import { hashId } from "../../codec/hash-id.ts";
 import { utf8 } from "../../codec/utf8.ts";
-import { behaviour, type Envelope } from "../../runtime/behaviour.ts";
-import { type Message, onlyInRuntimeMessages } from "../../runtime/message.ts";
+import {
+  behaviour,
+  type Envelope,
+  type Message,
+  onlyInRuntimeMessages,
+} from "../../runtime/behaviour.ts";
 import {
   type AuthorClaims,
   matchesKnownKey,

@@ -3,8 +3,7 @@
  * The lives decide who is a neighbour, so this needs no limit of its own.
  */
 import { secondsOf } from "../../base/nanoseconds.ts";
-import { isLongGone } from "../../life/forgetting.ts";
-import { maxLives } from "../../life/lives.ts";
+import { isLongGone, maxLives } from "../../life/lives.ts";
 import type { Neighbour } from "../../neighbours/neighbour.ts";
 import { zeroStatus } from "../../neighbours/status.ts";
 import type { ServiceContext } from "../../runtime/service.ts";

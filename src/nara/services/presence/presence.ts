@@ -22,10 +22,10 @@
  */
 import { msOf, nsOfMs, secondsOf } from "../../base/nanoseconds.ts";
 import { accept } from "../../base/outcome.ts";
-import { chau } from "../../events/chau.ts";
+import { chau } from "../../events/presence.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import type { OnlineState } from "../../identity/looks.ts";
-import { isForgettable } from "../../life/forgetting.ts";
+import { isForgettable } from "../../life/lives.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";

@@ -1,12 +1,11 @@
 /**
- * Signs the reports that the ledger lacks (life/missing-reports.ts). Only zines carry them. So a nara without a
+ * Signs the reports that the ledger lacks (life/reports.ts). Only zines carry them. So a nara without a
  * mesh address makes none, and neither does a page with guides, because they report the same.
  */
 import { observation } from "../../events/observation.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { foldInput } from "../../life/lives.ts";
-import { missingChange, missingRestart, missingStart } from "../../life/missing-reports.ts";
-import { reportsAbout } from "../../life/reports.ts";
+import { missingChange, missingRestart, missingStart, reportsAbout } from "../../life/reports.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { zineSpanNs } from "../../sync/zine.ts";
 

@@ -13,17 +13,18 @@ import { teaseCooldownS } from "../../base/limits.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
-import { jokeKeyOfReason } from "../../events/joke-keys.ts";
 import { hasQuips, quip, type TeaseReason } from "../../events/quips.ts";
 import {
   ownersTeasePayload,
   type SocialPayload,
+  type TeaseTopic,
+  teaseTopics,
   type Wave,
   type WaveOrStamp,
   waveOrStampPayload,
   waves,
 } from "../../events/social.ts";
-import { type TeaseTopic, teaseTopics } from "../../events/tease-topics.ts";
+import { jokeKeyOfReason } from "../../events/social-reasons.ts";
 import {
   hasToldStatus,
   isExpectedToStayOnline,

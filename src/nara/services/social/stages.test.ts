@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { utf8 } from "../../codec/utf8.ts";
-import { eventKinds } from "../../events/event-kinds.ts";
 import { social } from "../../events/social.ts";
+import { eventKinds } from "../../events/sync-event.ts";
 import { type ServiceContext, service } from "../../runtime/service.ts";
 import { createMockRuntime } from "../../testing/mock-runtime.ts";
 

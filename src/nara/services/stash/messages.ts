@@ -20,7 +20,7 @@ import { bool, omitEmpty, safeInt, struct, text, type ValueOf } from "../../code
 import { type JsonLimits, plazaLimits } from "../../codec/json-reader.ts";
 import { nonceLength, type Sealed } from "../../identity/seal.ts";
 import { drop, proceed } from "../../runtime/behaviour.ts";
-import type { CallRefusal } from "../../runtime/calls.ts";
+import type { CallRefusal } from "../../runtime/emitter.ts";
 import { ephemeral, local, meshRequest } from "../../runtime/message-patterns.ts";
 import type { Addressee, ServiceContext } from "../../runtime/service.ts";
 

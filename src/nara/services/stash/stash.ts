@@ -17,13 +17,12 @@
 
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { accept } from "../../base/outcome.ts";
-import { chau } from "../../events/chau.ts";
-import { heyThere } from "../../events/hey-there.ts";
+import { chau, heyThere } from "../../events/presence.ts";
 import { social } from "../../events/social.ts";
 import type { MemoryProfile } from "../../identity/memory-mode.ts";
 import { type Neighbours, reachableNeighbours } from "../../neighbours/reachable.ts";
 import type { StashFigures } from "../../neighbours/status.ts";
-import { type Message, namePrefix } from "../../runtime/message.ts";
+import { type Message, namePrefix } from "../../runtime/behaviour.ts";
 import {
   type Addressee,
   forward,

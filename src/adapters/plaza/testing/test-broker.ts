@@ -4,7 +4,7 @@ import { type AddressInfo, createServer, type Server } from "node:net";
 import type { Duplex } from "node:stream";
 import { Aedes, type AuthenticateError, type Client } from "aedes";
 import { createWebSocketStream, WebSocketServer } from "ws";
-import type { BrokerSide, SeenAtBroker } from "./plaza-acceptance.ts";
+import type { BrokerSide, SeenAtBroker } from "../plaza-acceptance.ts";
 
 export interface TestBroker extends BrokerSide {
   readonly aedes: Aedes;

@@ -1,0 +1,31 @@
+/**
+ * The reasons of social events that the page decorates: stamps and plain teases. The page imports this
+ * file without the nara.
+ */
+
+/**
+ * The stamps of postcards (docs/reference/protocol/mesh-runtime-checkpoints.md §2;
+ * docs/reference/protocol/tables/stamps.json).
+ */
+export const stamps = ["🌟", "🎉", "🚀", "💫", "✨", "🌈", "🎊", "💖", "🌸", "🔥"] as const;
+
+export type Stamp = (typeof stamps)[number];
+
+/**
+ * Each language has this many jokes for plain teases. The nara cannot count them, because only the page
+ * has them. src/ui/components/with-joke.test.ts fails if the numbers differ.
+ */
+const plainJokeCount = 40;
+
+export const jokeKeyOfIndex = (index: number): string => `joke-${index}`;
+
+/**
+ * A plain tease has the reason `random`. Its jokes are texts of the page (src/ui/components/with-joke.ts), so the nara
+ * only names the key of one.
+ *
+ * The key follows from the id of the event, so all devices show the same joke.
+ */
+export const jokeKeyOfReason = (reason: string | undefined, eventId: string): string | undefined =>
+  reason === "random"
+    ? jokeKeyOfIndex(Number.parseInt(eventId.slice(0, 8), 16) % plainJokeCount)
+    : undefined;
