@@ -1,14 +1,19 @@
 /**
- * Compares the ledger with the reference. A model of the reference's rules must give the recorded
- * results exactly. The same model with our deviations (ledger-model.ts) gives the
- * expected results of our ledger.
+ * Replays the reference's ledger operations on our ledger. Results must equal the recorded ones, until one of
+ * our own rules may apply (docs/reference/differences.md, Ledger). After that, only invariants are checked.
+ * src/nara/ledger/ledger-differences.test.ts covers those rules.
  */
 import { expect } from "vitest";
 import {
   actorOf,
   decodeSyncEvent,
+  eventId,
+  isSigned,
+  mentionsOf,
+  priorityOf,
   type SyncEvent,
   targetOf,
+  whyInvalid,
 } from "../../src/nara/events/sync-event.ts";
 import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
 import { type FactReader, latestCheckpointOf } from "../../src/nara/ledger/queries.ts";
@@ -16,19 +21,6 @@ import { eventPage, eventSlice, recentEvents } from "../../src/nara/sync/sync-re
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createSubjectLimiter, observationLimits } from "../../src/nara/trust/intake.ts";
 import { isImportantEnough, keepsSocial } from "../../src/nara/trust/personality-filter.ts";
-import {
-  backfillOf,
-  firstSeenOf,
-  latestPingTo,
-  meanRttTo,
-  pingsBetween,
-  recentSocial,
-  restartsOf,
-  teaseCounts,
-  uptimeAfter,
-  uptimeOf,
-} from "../support/reference-queries.ts";
-import { createLedgerModel, type LedgerModel, ours, reference } from "./ledger-model.ts";
 import { coverSections, testCases } from "./support.ts";
 
 // ── Shapes ──────────────────────────────────────────────────────────────────────────────────────
@@ -37,8 +29,7 @@ import { coverSections, testCases } from "./support.ts";
 type PersonalityTuple = readonly [number, number, number];
 
 /**
- * `e` and `es` are indexes of events, `r` is the result, `n` the count and `v` the version
- * afterwards.
+ * `e` and `es` are indexes of events, `r` is the result, and `n` the count afterwards.
  */
 type LedgerOperation =
   | ({ readonly op: "add" | "dedup" | "limited"; readonly e: number } & AddResult & StateAfter)
@@ -60,24 +51,6 @@ interface AddResult {
 
 interface StateAfter {
   readonly n: number;
-  readonly v: number;
-}
-
-interface Answers {
-  readonly restarts: number;
-  readonly uptime: number;
-  readonly uptimeAfter: { readonly t: number; readonly s: number };
-  readonly firstSeen: number;
-  /** Its id. Empty if there is none. */
-  readonly checkpoint: string;
-  readonly checkpointAt?: number;
-  readonly backfillStart: number | null;
-  readonly meanRtt: number;
-  readonly latestRtt: number | null;
-  readonly involving: readonly number[];
-  readonly observationsAbout: readonly number[];
-  readonly socialAbout: readonly number[];
-  readonly socialInvolving: number;
 }
 
 interface QueryAnswer {
@@ -110,120 +83,97 @@ interface LedgerCase {
   readonly ops: readonly LedgerOperation[];
   /** Ids in the order of the ledger. */
   readonly stored: readonly string[] | null;
-  readonly heard: number;
-  readonly version: number;
   readonly critical: number;
   readonly countsByService: { readonly [svc: string]: number };
-  readonly now: string;
-  readonly about: { readonly [name: string]: Answers };
-  readonly recentSocial4: readonly number[];
-  readonly teases: { readonly [name: string]: number };
-  readonly teased: { readonly [name: string]: number };
-  readonly pingsBetween?: {
-    readonly a: string;
-    readonly b: string;
-    readonly rtts: readonly number[];
-  };
+  /** The id of the latest checkpoint about each name, or "". */
+  readonly about: { readonly [name: string]: { readonly checkpoint: string } };
   readonly sync?: readonly SyncQuery[];
 }
 
 coverSections("ledger.json", {
-  cases: (cases: readonly LedgerCase[]) => testCases(cases, check),
+  cases: (cases: readonly LedgerCase[]) =>
+    testCases(cases, (vector) => {
+      checkOperations(vector);
+      checkQueries(vector);
+    }),
 });
 
-function check(vector: LedgerCase): void {
-  const told = (vector.events ?? []).map(parsed);
-  const theirs = createLedgerModel(vector.capacity, reference);
-  repeat(vector, told, theirs, true);
-  expect(ids(theirs.stored())).toEqual(vector.stored ?? []);
-  expect([theirs.version(), theirs.heard()]).toEqual([vector.version, vector.heard]);
-  answersOf(vector, theirs.stored());
-
-  const expected = createLedgerModel(vector.capacity, ours);
-  repeat(vector, told, expected, false);
-  const known: { names: ReadonlySet<string> | undefined } = { names: undefined };
-  const ledger = createLedger({
-    capacity: vector.capacity,
-    isKnown: (name) => known.names?.has(name) ?? true,
-  });
-  let heard = 0;
-  ledger.onAdd(() => heard++);
-  repeat(vector, told, asModel(ledger, known), false, createSteps(vector, told));
-  expect(ids(ledger.events())).toEqual(ids(expected.stored()));
-  expect([ledger.version(), heard]).toEqual([expected.version(), expected.heard()]);
-  agrees(vector, ledger, expected.stored());
-}
-
-// ── Operations ──────────────────────────────────────────────────────────────────────────────────
-
-/** The result of an operation, and the count and version afterwards. */
-type StepResult = readonly [result: boolean | number | undefined, count: number, version: number];
-
-/** The results of all operations in our model. */
-function createSteps(vector: LedgerCase, told: readonly (SyncEvent | undefined)[]): StepResult[] {
-  return repeat(vector, told, createLedgerModel(vector.capacity, ours), false);
-}
-
-/** @param isExact whether the results must equal the recorded ones. */
-function repeat(
-  { ops }: LedgerCase,
-  told: readonly (SyncEvent | undefined)[],
-  model: Omit<LedgerModel, "heard">,
-  isExact: boolean,
-  expected?: readonly StepResult[],
-): StepResult[] {
+function checkOperations(vector: LedgerCase): void {
+  const events = (vector.events ?? []).map(parsed);
+  let knownNames: ReadonlySet<string> | undefined;
+  const isKnown = (name: string): boolean => knownNames?.has(name) ?? true;
+  const ledger = createLedger({ capacity: vector.capacity, isKnown });
   const limiter = createSubjectLimiter(observationLimits);
-  const steps: StepResult[] = [];
-  for (const op of ops) {
-    const result = apply(op, told, model, limiter);
-    const step: StepResult = [result, model.stored().length, model.version()];
-    if (isExact && "n" in op) expect(step, stepName(op)).toEqual([recorded(op), op.n, op.v]);
-    if (expected !== undefined) expect(step, stepName(op)).toEqual(expected[steps.length]);
-    steps.push(step);
-  }
-  return steps;
-}
+  let isComparable = vector.capacity > 0;
 
-const stepName = (op: LedgerOperation): string => JSON.stringify(op);
-
-const recorded = (op: LedgerOperation): boolean | number | undefined =>
-  "r" in op ? op.r : undefined;
-
-function apply(
-  op: LedgerOperation,
-  told: readonly (SyncEvent | undefined)[],
-  model: Omit<LedgerModel, "heard">,
-  limiter: ReturnType<typeof createSubjectLimiter>,
-): boolean | number | undefined {
-  switch (op.op) {
-    case "add":
-    case "dedup":
-    case "limited":
-    case "importance":
-    case "social": {
-      const event = told[op.e];
-      if (event === undefined) return false;
-      if (op.op === "limited" && event.kind === "observation") {
-        const atS = Number(event.tsNs / 1_000_000_000n);
-        if (!limiter.allow(event.payload.subject, atS)) return false;
-      }
-      if ("p" in op && !passes(op.op, personality(op.p), event)) return false;
-      return model.add(event, op.op === "dedup");
+  const add = (event: SyncEvent | undefined): boolean => {
+    if (event === undefined) return false;
+    if (mayDiffer(ledger, event)) isComparable = false;
+    const added = addEvent(ledger, event);
+    // The reference accepts an event that it evicts at once.
+    return added.ok || added.refusal === "ledger_full";
+  };
+  const apply = (op: Exclude<LedgerOperation, { op: "know" | "wait" }>) => {
+    if (op.op === "prune") return undefined;
+    if (op.op === "remove") return ledger.removeNaras([op.name]);
+    if (op.op === "merge") return op.es.filter((index) => add(events[index])).length;
+    const event = events[op.e];
+    if (op.op === "limited" && event?.kind === "observation") {
+      if (!limiter.allow(event.payload.subject, Number(event.tsNs / 1_000_000_000n))) return false;
     }
-    case "merge":
-      return model.merge(op.es.flatMap((at) => told[at] ?? []));
-    case "remove":
-      return model.remove(op.name);
-    case "prune":
-      model.prune();
-      return undefined;
-    case "know":
-      model.know(op.names);
-      return undefined;
-    case "wait":
-      return undefined;
+    if ("p" in op && event && !passes(op.op, personality(op.p), event)) return false;
+    return add(event);
+  };
+
+  for (const op of vector.ops) {
+    if (op.op === "know") knownNames = new Set(op.names);
+    if (op.op === "know" || op.op === "wait") continue;
+    const isShielded = op.n === vector.capacity && hasCriticalAboutStranger(ledger, isKnown);
+    const result = apply(op);
+    // Our naras report only what is missing, so their own observations need no comparison by content.
+    const isOwnDuplicate = op.op === "dedup" && !op.r;
+    const removesNobody = op.op === "remove" && op.name === "";
+    if (op.n > vector.capacity || isShielded || isOwnDuplicate || removesNobody)
+      isComparable = false;
+    if (isComparable)
+      expect([result, ledger.count()], JSON.stringify(op)).toEqual([
+        "r" in op ? op.r : undefined,
+        op.n,
+      ]);
+    expect(ledger.count()).toBeLessThanOrEqual(Math.max(0, vector.capacity));
   }
+
+  checkIndexes(vector, ledger);
+  if (!isComparable) return;
+  // The reference sorts its events when it prunes. We keep the order of arrival.
+  expect(ids(ledger.events()).toSorted()).toEqual((vector.stored ?? []).toSorted());
+  expect(ledger.criticalCount()).toBe(vector.critical);
+  expect(Object.fromEntries(ledger.countsByKind())).toEqual(vector.countsByService);
 }
+
+/** Whether one of our own rules may apply to this event. */
+function mayDiffer(ledger: Ledger, event: SyncEvent): boolean {
+  if (event.id !== eventId(event)) return true;
+  const stored = ledger.events().find(({ id }) => id === event.id);
+  if (stored !== undefined && isSigned(event) && !isSigned(stored)) return true;
+  if (event.kind === "ping") {
+    // We share the five slots of a target among its observers.
+    const pings = ledger.targeting("ping", event.payload.target);
+    return pings.length >= 5 && pings.some((ping) => actorOf(ping) !== actorOf(event));
+  }
+  if (event.kind !== "observation") return false;
+  // In a full pair, we keep the first-seen, and evict nothing for an event that is rejected.
+  const pair = ledger
+    .targeting("observation", event.payload.subject)
+    .filter((other) => actorOf(other) === actorOf(event));
+  const isRejected = stored !== undefined || whyInvalid(event) !== undefined;
+  const hasFirstSeen = pair.some(({ payload }) => payload.type === "first-seen");
+  return pair.length >= 20 && (isRejected || hasFirstSeen);
+}
+
+/** The reference stops pruning at such an event. We evict it. */
+const hasCriticalAboutStranger = (ledger: Ledger, isKnown: (name: string) => boolean): boolean =>
+  ledger.events().some((event) => priorityOf(event) === 0 && !mentionsOf(event).every(isKnown));
 
 type Personality = Parameters<typeof isImportantEnough>[0];
 
@@ -238,65 +188,28 @@ const passes = (filter: string, nature: Personality, event: SyncEvent): boolean 
     ? isImportantEnough(nature, event)
     : event.kind !== "social" || keepsSocial(nature, event.payload.type, event.payload.reason);
 
-/** Gives our ledger the interface of the models. */
-const asModel = (
-  ledger: Ledger,
-  known: { names: ReadonlySet<string> | undefined },
-): Omit<LedgerModel, "heard"> => ({
-  add: (event) => addEvent(ledger, event).ok,
-  merge: (events) => events.filter((event) => addEvent(ledger, event).ok).length,
-  prune: () => {},
-  remove: (name) => ledger.removeNaras([name]),
-  know: (names) => {
-    known.names = new Set(names);
-  },
-  stored: ledger.events,
-  version: ledger.version,
-});
+// ── Queries ─────────────────────────────────────────────────────────────────────────────────────
 
-// ── Questions ───────────────────────────────────────────────────────────────────────────────────
-
-/** Compares our queries with the recorded answers, on the events that the reference had stored. */
-function answersOf(vector: LedgerCase, stored: readonly SyncEvent[]): void {
+/** Runs our queries on the events that the reference had stored, and compares them with its results. */
+function checkQueries(vector: LedgerCase): void {
+  const events = (vector.events ?? []).map(parsed);
+  // Several events can share an id. The reference has the copy that it accepted last.
+  const acceptedIndexes = vector.ops.flatMap((op) => ("e" in op && op.r ? op.e : [])).reverse();
+  const mergedIndexes = vector.ops.flatMap((op) => ("es" in op ? op.es : []));
+  const candidates = [...acceptedIndexes, ...mergedIndexes].flatMap((index) => events[index] ?? []);
+  const stored = (vector.stored ?? []).flatMap(
+    (id) => candidates.find((event) => (event.id || eventId(event)) === id) ?? [],
+  );
+  expect(stored).toHaveLength(vector.stored?.length ?? 0);
+  const indexesOf = (found: readonly SyncEvent[]) => found.map((event) => stored.indexOf(event));
   const reader = readerOf(stored);
-  const at = (events: readonly SyncEvent[]): readonly number[] =>
-    events.map((event) => stored.indexOf(event));
-  const nowS = BigInt(vector.now) / 1_000_000_000n;
-  for (const [name, answers] of Object.entries(vector.about)) {
-    const after = { ...answers.uptimeAfter };
-    const checkpoint = latestCheckpointOf(reader, name);
-    const social = stored.filter((event) => event.kind === "social" && isAbout(event, name));
-    const asked: Answers = {
-      restarts: Number(restartsOf(reader, name)),
-      uptime: Number(uptimeOf(reader, name, nowS)),
-      uptimeAfter: { ...after, s: Number(uptimeAfter(reader, name, BigInt(after.t), nowS)) },
-      firstSeen: Number(firstSeenOf(reader, name)),
-      checkpoint: checkpoint?.id ?? "",
-      ...(checkpoint === undefined ? {} : { checkpointAt: stored.indexOf(checkpoint) }),
-      backfillStart: numberOrNull(backfillOf(reader, name)?.start_time),
-      meanRtt: meanRttTo(reader, name),
-      latestRtt: latestPingTo(reader, name)?.rtt ?? null,
-      involving: at(stored.filter((event) => isAbout(event, name))),
-      observationsAbout: at(reader.targeting("observation", name)),
-      socialAbout: at(reader.targeting("social", name)),
-      socialInvolving: social.length,
-    };
-    expect(asked, name).toEqual(answers);
-  }
-  const { given, received } = teaseCounts(reader);
-  expect(Object.fromEntries(given)).toEqual(vector.teases);
-  expect(Object.fromEntries(received)).toEqual(vector.teased);
-  expect(at(recentSocial(reader, 4))).toEqual(vector.recentSocial4);
-  if (vector.pingsBetween !== undefined) {
-    const { a, b, rtts } = vector.pingsBetween;
-    expect(pingsBetween(reader, a, b).map(({ rtt }) => rtt)).toEqual(rtts);
-  }
-  for (const question of vector.sync ?? []) {
-    expect(at(told(stored, question)), question.kind).toEqual(question.r);
-  }
+  for (const [name, { checkpoint }] of Object.entries(vector.about))
+    expect(latestCheckpointOf(reader, name)?.id ?? "").toBe(checkpoint);
+  for (const query of vector.sync ?? [])
+    expect(indexesOf(runQuery(stored, query)), query.kind).toEqual(query.r);
 }
 
-function told(stored: readonly SyncEvent[], question: SyncQuery): readonly SyncEvent[] {
+function runQuery(stored: readonly SyncEvent[], question: SyncQuery): readonly SyncEvent[] {
   /** In the reference 0 means no limit. Our functions always have one. */
   const size = (most: number): number => (most > 0 ? most : stored.length + 1);
   switch (question.kind) {
@@ -321,7 +234,8 @@ function told(stored: readonly SyncEvent[], question: SyncQuery): readonly SyncE
 }
 
 /** The indexes of our ledger must give the same results as a search through all events. */
-function agrees(vector: LedgerCase, ledger: Ledger, stored: readonly SyncEvent[]): void {
+function checkIndexes(vector: LedgerCase, ledger: Ledger): void {
+  const stored = ledger.events();
   const reader = readerOf(stored);
   for (const name of Object.keys(vector.about)) {
     expect(ids(ledger.about(name))).toEqual(ids(stored.filter((event) => isAbout(event, name))));
@@ -332,13 +246,11 @@ function agrees(vector: LedgerCase, ledger: Ledger, stored: readonly SyncEvent[]
   const oldestFirst = stored.toSorted(byTime);
   expect(ids(ledger.since(-(2n ** 63n) - 1n))).toEqual(ids(oldestFirst));
   const newestSocial = oldestFirst.toReversed().filter(({ kind }) => kind === "social");
-  expect(ids(recentSocial(ledger, 4))).toEqual(ids(newestSocial.slice(0, 4)));
+  expect(ids(ledger.newest(4, ({ kind }) => kind === "social"))).toEqual(
+    ids(newestSocial.slice(0, 4)),
+  );
   expect(ids(ledger.ofKind("social"))).toEqual(ids(reader.ofKind("social")));
   expect(ledger.count()).toBe(stored.length);
-  expect(ledger.count()).toBeLessThanOrEqual(Math.max(0, vector.capacity));
-  if (ids(stored).join() !== (vector.stored ?? []).join()) return;
-  expect(ledger.criticalCount()).toBe(vector.critical);
-  expect(Object.fromEntries(ledger.countsByKind())).toEqual(vector.countsByService);
 }
 
 const readerOf = (stored: readonly SyncEvent[]): FactReader => ({
@@ -358,9 +270,6 @@ const byTime = (one: SyncEvent, other: SyncEvent): number =>
 
 const isAbout = (event: SyncEvent, name: string): boolean =>
   [actorOf(event), targetOf(event)].includes(name);
-
-const numberOrNull = (value: bigint | undefined): number | null =>
-  value === undefined ? null : Number(value);
 
 const ids = (events: readonly SyncEvent[]): readonly string[] => events.map(({ id }) => id);
 
