@@ -112,7 +112,7 @@ async function fill(
   for (let start = 0; start < events.length; start += maxBatchEvents) {
     await remember(events.slice(start, start + maxBatchEvents));
   }
-  const offered = new Set(runtime.ledger.sharedSamplePool().events.map(({ id }) => id));
+  const offered = new Set(Array.from(runtime.ledger.sharedSamplePool(), ({ id }) => id));
   const missing = events.filter(({ id }) => !offered.has(id)).length;
   if (missing > 0)
     throw new Error(`${name} does not pass on ${missing} of ${events.length} events`);

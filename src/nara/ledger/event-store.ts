@@ -204,20 +204,15 @@ export function createEventStore(naras: KnownNaras): EventStore {
       return all;
     },
     sharedSamplePool() {
-      const shared: SyncEvent[] = [];
-      const sharedTimes = new Float64Array(allSlots.size);
-      const sharedImportances = new Uint8Array(allSlots.size);
-      for (let slot = allSlots.first; slot !== noSlot; slot = arrivalOrder.next(slot)) {
-        if (!mayShareAt(slot)) continue;
-        sharedTimes[shared.length] = times.at(slot);
-        sharedImportances[shared.length] = importances.at(slot);
-        shared.push(eventAt(slot));
-      }
+      const slots = timeline.toArray();
       return {
-        events: shared,
-        times: sharedTimes,
-        importances: sharedImportances,
-        [Symbol.iterator]: () => shared[Symbol.iterator](),
+        size: slots.length,
+        importanceAt: (index) => importances.at(slots[index] ?? noSlot),
+        eventAt(index) {
+          const slot = slots[index] ?? noSlot;
+          return mayShareAt(slot) ? eventAt(slot) : undefined;
+        },
+        [Symbol.iterator]: () => Array.from(slots.filter(mayShareAt), eventAt).values(),
       };
     },
     countNaming(named, wanted) {

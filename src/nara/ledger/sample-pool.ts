@@ -1,32 +1,31 @@
 /**
- * A list of events from which a sample can be drawn quickly. Time and importance of each event are
- * in separate arrays, so most events need not be looked at (docs/reference/protocol/events-and-ledger.md §6).
+ * The events from which a sample is drawn, sorted by time. The importance of an event can be read without
+ * touching the event, which would be a cache miss (docs/reference/protocol/events-and-ledger.md §6).
  */
 import { criticalImportance } from "../events/observation.ts";
-import { isAlwaysSampled, type SyncEvent } from "../events/sync-event.ts";
+import { isAlwaysSampled, oldestFirst, type SyncEvent } from "../events/sync-event.ts";
 
-/** The arrays have the same order as `events`, and may be longer. */
+/** Index 0 is the oldest event. The pool of a ledger is only valid until the ledger changes. */
 export interface SamplePool extends Iterable<SyncEvent> {
-  readonly events: readonly SyncEvent[];
-  /** Unix nanoseconds, rounded to a double. */
-  readonly times: Float64Array;
+  readonly size: number;
   /** See {@link sampleImportance}. */
-  readonly importances: Uint8Array;
+  importanceAt(index: number): number;
+  /** Undefined if the event may not be shared. Iteration skips such events. */
+  eventAt(index: number): SyncEvent | undefined;
 }
 
-export function createSamplePool(events: Iterable<SyncEvent>): SamplePool {
-  const all = [...events];
-  const times = new Float64Array(all.length);
-  const importances = new Uint8Array(all.length);
-  for (const [index, event] of all.entries()) {
-    times[index] = Number(event.tsNs);
-    importances[index] = sampleImportance(event);
-  }
-  return { events: all, times, importances, [Symbol.iterator]: () => all[Symbol.iterator]() };
+/** Returns a pool as it is, and sorts any other events into a new one. */
+export function toSamplePool(events: Iterable<SyncEvent> | SamplePool): SamplePool {
+  if ("importanceAt" in events) return events;
+  const sorted = oldestFirst(events);
+  const importances = sorted.map(sampleImportance);
+  return {
+    size: sorted.length,
+    importanceAt: (index) => importances[index] ?? 0,
+    eventAt: (index) => sorted[index],
+    [Symbol.iterator]: () => sorted.values(),
+  };
 }
-
-export const isSamplePool = (events: Iterable<SyncEvent>): events is SamplePool =>
-  "importances" in events;
 
 /** 0 for events that are in every sample, else the factor of `importanceOf`. */
 export function sampleImportance(event: SyncEvent): number {

@@ -106,6 +106,8 @@ export interface SlotOrder {
    * must return true for all slots after that one.
    */
   backwards(isBeyond?: (slot: number) => boolean): Iterable<number>;
+  /** A copy of all slots. */
+  toArray(): Int32Array;
 }
 
 interface SlotChunk {
@@ -215,6 +217,15 @@ export function createSlotOrder(isBefore: (left: number, right: number) => boole
         for (let place = size - 1; place >= 0; place--) yield slotAt(chunk, place);
       }
     },
+    toArray() {
+      const all = new Int32Array(chunks.reduce((sum, { size }) => sum + size, 0));
+      let offset = 0;
+      for (const { slots, size } of chunks) {
+        all.set(slots.subarray(0, size), offset);
+        offset += size;
+      }
+      return all;
+    },
   };
 }
 
@@ -229,7 +240,7 @@ const placeOf = (chunk: SlotChunk, isReached: (slot: number) => boolean): number
  * The first index below `end` for which `isReached` returns true, else `end`. It must return true
  * for all indexes after that one, too.
  */
-function firstIndex(end: number, isReached: (index: number) => boolean): number {
+export function firstIndex(end: number, isReached: (index: number) => boolean): number {
   let low = 0;
   let high = end;
   while (low < high) {

@@ -13,7 +13,7 @@ import { secondsOf } from "../base/nanoseconds.ts";
 import type { SocialPayload } from "../events/social.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
-import { byValue, createSortedList, type SortedList } from "./sorted-list.ts";
+import { createSortedList, type SortedList } from "./sorted-list.ts";
 
 export interface Clout {
   add(event: SyncEvent): void;
@@ -40,7 +40,7 @@ interface WeightClass {
 
 /** The times of the events that change one nara's clout, and their sum. */
 interface NaraTally {
-  readonly secondsByClass: Map<WeightClass, SortedList<number>>;
+  readonly secondsByClass: Map<WeightClass, SortedList>;
   /** The clout at `atS`; undefined if events were added or removed since. */
   sum: number | undefined;
   atS: number;
@@ -106,7 +106,7 @@ export function createClout(giver: CloutGiver): Clout {
         atS: 0,
       };
       tallies.set(change.name, tally);
-      const seconds = tally.secondsByClass.get(change.weightClass) ?? createSortedList(byValue);
+      const seconds = tally.secondsByClass.get(change.weightClass) ?? createSortedList();
       tally.secondsByClass.set(change.weightClass, seconds);
       seconds.add(secondsOf(event.tsNs));
       tally.sum = undefined;

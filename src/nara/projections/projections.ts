@@ -10,7 +10,7 @@ import type { SyncEvent } from "../events/sync-event.ts";
 import { gridSize } from "../identity/barrio.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import { type Clout, type CloutGiver, createClout } from "./clout.ts";
-import { byValue, createSortedList } from "./sorted-list.ts";
+import { createSortedList } from "./sorted-list.ts";
 
 type Read<Projection> = Omit<Projection, "add" | "remove">;
 
@@ -54,7 +54,7 @@ export interface RoundTrips {
 }
 
 export function createRoundTrips(): RoundTrips {
-  const rttsMs = createSortedList(byValue);
+  const rttsMs = createSortedList();
   let gridMs: number | undefined;
   return {
     add(event) {

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
+import { toSamplePool } from "../ledger/sample-pool.ts";
 import { createSeededRandom } from "../testing/seeded-random.ts";
 import { createWeights, sampleEvents } from "./sample.ts";
 
@@ -75,4 +76,16 @@ test("only events that match the filter are drawn", () => {
   const events = [heyThere(1n), tease(2n), tease(3n, "dave")];
   const wanted = { services: ["social"], subjects: ["dave", "nobody"] };
   expect(sampleEvents(events, 5, sampler("a"), wanted)).toEqual([events[2]]);
+});
+
+test("a small sample reads only a small part of a large pool", () => {
+  const pool = toSamplePool(series(20_000, (index) => tease(nowNs - index * 1_000_000_000n)));
+  let reads = 0;
+  const eventAt = (index: number) => {
+    reads++;
+    return pool.eventAt(index);
+  };
+  const countingPool = { ...pool, eventAt };
+  expect(sampleEvents(countingPool, 50, sampler("a"))).toHaveLength(50);
+  expect(reads).toBeLessThan(1000);
 });

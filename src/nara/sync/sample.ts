@@ -2,14 +2,16 @@
  * Draws a sample of events for a nara that boots. It contains all important events. Of the others,
  * recent events are more likely than old ones (docs/reference/protocol/events-and-ledger.md §6).
  *
- * Each event gets a random key U^(1/w), and those with the largest keys are drawn. The code
- * compares ln U / w instead. The order is the same, and the numbers do not become too small for a
- * double.
+ * This is weighted reservoir sampling with exponential jumps (Efraimidis and Spirakis, A-ExpJ). Each event has
+ * the key E / weight, where E is exponentially distributed, and the smallest keys are drawn. The reference
+ * draws the largest U^(1 / weight), which has the same distribution.
+ *
+ * Most events cannot enter the reservoir. They are skipped by an upper bound of their weight, without a random
+ * number and without being read. So the time depends mainly on the size of the sample, not of the ledger.
  */
-
 import type { Random } from "../base/ports.ts";
-import { actorOf, oldestFirst, type SyncEvent, targetOf } from "../events/sync-event.ts";
-import { createSamplePool, isSamplePool } from "../ledger/sample-pool.ts";
+import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
+import { type SamplePool, toSamplePool } from "../ledger/sample-pool.ts";
 import { type EventFilter, matcherOf, noFilter } from "./event-filter.ts";
 
 export interface Sampler {
@@ -31,8 +33,6 @@ const longestAge = 2 ** 63;
 const nsPerHour = 3.6e12;
 /** A nara gives its own events this factor (§6). */
 const ownFactor = 2;
-/** Number of days for which `maxWeightOf` has values. Few ledgers contain older events. */
-const daysWithLimit = 400;
 
 /**
  * Returns at most `size` events, the oldest first. Events that belong to every sample come before
@@ -44,69 +44,69 @@ export function sampleEvents(
   sampler: Sampler,
   filter: EventFilter = noFilter,
 ): readonly SyncEvent[] {
-  const pool = isSamplePool(events) ? events : createSamplePool(events);
-  const { times, importances } = pool;
+  const pool = toSamplePool(events);
   const matches = matcherOf(filter);
-  const { weightOf, maxWeightOf } = createWeights(sampler);
-  const nextRandom = createRandomNumbers(sampler.random);
-  const alwaysSampled: SyncEvent[] = [];
-  const drawn = createBestOf<SyncEvent>(size);
-  // Recent events come last and have larger keys. The loop begins with them, so that fewer kept
-  // events are replaced later.
-  for (let index = pool.events.length - 1; index >= 0; index--) {
-    const event = pool.events[index];
-    if (event === undefined || !matches(event)) continue;
-    const importance = importances[index] ?? 0;
-    const timeNs = times[index] ?? 0;
-    if (importance === 0) {
-      alwaysSampled.push(event);
-    } else if (alwaysSampled.length < size) {
-      const random = nextRandom();
-      // Most events can be skipped without computing their weight: their key would be too small
-      // even with the largest possible weight. ln U is at most U - 1, which is faster to compute.
-      if (!drawn.wants((random - 1) / maxWeightOf(timeNs, importance))) continue;
-      drawn.offer(event, keyOf(Math.log(random), weightOf(event, timeNs, importance)));
-    }
+  const eventAt = (index: number): SyncEvent | undefined => {
+    const event = pool.eventAt(index);
+    return event !== undefined && matches(event) ? event : undefined;
+  };
+  const always: number[] = [];
+  for (let index = 0; index < pool.size && always.length < size; index++) {
+    if (pool.importanceAt(index) === 0 && eventAt(index) !== undefined) always.push(index);
   }
-  alwaysSampled.reverse();
-  if (alwaysSampled.length >= size) return oldestFirst(alwaysSampled).slice(0, size);
-  return oldestFirst([...alwaysSampled, ...drawn.best(size - alwaysSampled.length)]);
+  const drawn = drawIndexes({ ...pool, eventAt }, size - always.length, sampler);
+  const indexes = Int32Array.from([...always, ...drawn]).sort();
+  return Array.from(indexes, pool.eventAt).filter((event) => event !== undefined);
 }
 
-interface Weights {
-  /**
-   * The weight of an event in the draw; Infinity for events that are centuries in the future.
-   *
-   * @param timeNs time of the event, Unix nanoseconds
-   * @param importance see `importanceOf`
-   */
-  weightOf(event: SyncEvent, timeNs: number, importance: number): number;
-  /** An upper limit for `weightOf` that is faster to compute. */
-  maxWeightOf(timeNs: number, importance: number): number;
+/** Draws at most `count` of the events that are not in every sample. */
+function drawIndexes(pool: SamplePool, count: number, sampler: Sampler): readonly number[] {
+  if (count === 0) return [];
+  const { youthOf, weightOf } = createWeights(sampler);
+  const nextRandom = createRandomNumbers(sampler.random);
+  const reservoir = createReservoir(count);
+  /** The loop goes back in time, so no remaining event is younger than the last one that was read. */
+  let maxYouth = Number.POSITIVE_INFINITY;
+  /** E of the current event. The distribution is memoryless, so what a skipped event leaves of it is the next E. */
+  let jump = -Math.log(nextRandom());
+  for (let index = pool.size - 1; index >= 0; index--) {
+    const importance = pool.importanceAt(index);
+    if (importance === 0) continue;
+    const maxWeight = Math.max(maxYouth * importance * ownFactor, leastWeight);
+    const bound = maxWeight * reservoir.largestKey();
+    if (jump >= bound) {
+      jump -= bound;
+      continue;
+    }
+    const event = pool.eventAt(index);
+    if (event !== undefined) {
+      const timeNs = Number(event.tsNs);
+      maxYouth = youthOf(timeNs);
+      reservoir.offer(index, jump / (weightOf(event, timeNs, importance) || leastWeight));
+    }
+    jump = -Math.log(nextRandom());
+  }
+  return reservoir.indexes();
 }
 
-export function createWeights({ me, nowNs }: Pick<Sampler, "me" | "nowNs">): Weights {
+/** Times are Unix nanoseconds, rounded to a double. */
+export function createWeights({ me, nowNs }: Pick<Sampler, "me" | "nowNs">) {
   const now = Number(nowNs);
-  const youthByDay = Float64Array.from({ length: daysWithLimit }, (_, days) =>
-    Math.exp((-24 * days) / fadingHours),
-  );
+  /** 1 for a new event, and less for an older one; Infinity for one that is centuries in the future. */
+  const youthOf = (timeNs: number): number => {
+    const age = Math.max(-longestAge, Math.min(longestAge, now - timeNs));
+    return Math.exp(-age / nsPerHour / fadingHours);
+  };
   return {
-    weightOf(event, timeNs, importance) {
-      const age = Math.max(-longestAge, Math.min(longestAge, now - timeNs));
-      const youth = Math.exp(-age / nsPerHour / fadingHours);
-      return youth * importance * (involves(event, me) ? ownFactor : 1);
-    },
-    maxWeightOf(timeNs, importance) {
-      const days = Math.floor((now - timeNs) / (24 * nsPerHour));
-      return (youthByDay[days] ?? Number.POSITIVE_INFINITY) * importance * ownFactor;
-    },
+    youthOf,
+    /** @param importance see `importanceOf` */
+    weightOf: (event: SyncEvent, timeNs: number, importance: number): number =>
+      youthOf(timeNs) * importance * (involves(event, me) ? ownFactor : 1),
   };
 }
 
 const involves = (event: SyncEvent, me: string): boolean =>
   event.emitter === me || actorOf(event) === me || targetOf(event) === me;
-
-const keyOf = (random: number, weight: number): number => random / (weight || leastWeight);
 
 /**
  * Returns random numbers in (0, 1) with 32 bits. Many are requested together, because each request
@@ -126,65 +126,29 @@ function createRandomNumbers(random: Pick<Random, "bytes">): () => number {
   };
 }
 
-/** Keeps the items with the highest scores of a stream, and forgets the others immediately. */
-export interface BestOf<Item> {
-  offer(item: Item, score: number): void;
-  /** Whether an item with this score would be kept now. */
-  wants(score: number): boolean;
-  /** The best `count` items, in any order. */
-  best(count: number): readonly Item[];
-}
-
-interface Scored<Item> {
-  readonly item: Item;
-  readonly score: number;
-}
-
-/** A binary heap with the worst item on top, so that most offers need only one comparison. */
-export function createBestOf<Item>(size: number): BestOf<Item> {
-  const heap: Scored<Item>[] = [];
-
-  const wants = (score: number): boolean => {
-    if (heap.length < size) return true;
-    return score > (heap[0]?.score ?? Number.POSITIVE_INFINITY);
-  };
-
+/** Holds the indexes with the smallest keys, in a binary max-heap. An empty slot has an infinite key. */
+function createReservoir(size: number) {
+  const keys = new Float64Array(size).fill(Number.POSITIVE_INFINITY);
+  const indexes = new Int32Array(size);
+  const keyAt = (slot: number): number => (slot < size ? (keys[slot] ?? 0) : 0);
   return {
-    wants,
-    offer(item, score) {
-      if (heap.length < size) rise(heap, { item, score });
-      else if (wants(score)) sink(heap, { item, score });
+    largestKey: () => keyAt(0),
+    offer(index: number, offered: number): void {
+      // A tiny weight gives an infinite key, which must still fill an empty slot.
+      const key = Math.min(offered, Number.MAX_VALUE);
+      if (key >= keyAt(0)) return;
+      let slot = 0;
+      for (;;) {
+        const left = 2 * slot + 1;
+        const child = keyAt(left + 1) > keyAt(left) ? left + 1 : left;
+        if (keyAt(child) <= key) break;
+        keys[slot] = keyAt(child);
+        indexes[slot] = indexes[child] ?? 0;
+        slot = child;
+      }
+      keys[slot] = key;
+      indexes[slot] = index;
     },
-    best(count) {
-      const kept = count < heap.length ? heap.toSorted((a, b) => b.score - a.score) : heap;
-      return kept.slice(0, count).map(({ item }) => item);
-    },
+    indexes: () => [...indexes].filter((_, slot) => Number.isFinite(keyAt(slot))),
   };
-}
-
-function rise<Item>(heap: Scored<Item>[], newcomer: Scored<Item>): void {
-  let index = heap.length;
-  while (index > 0) {
-    const above = (index - 1) >> 1;
-    const parent = heap[above];
-    if (parent === undefined || parent.score <= newcomer.score) break;
-    heap[index] = parent;
-    index = above;
-  }
-  heap[index] = newcomer;
-}
-
-/** Replaces the worst item by `newcomer`. */
-function sink<Item>(heap: Scored<Item>[], newcomer: Scored<Item>): void {
-  let index = 0;
-  for (;;) {
-    const left = heap[2 * index + 1];
-    const right = heap[2 * index + 2];
-    const rightIsWorse = left !== undefined && right !== undefined && right.score < left.score;
-    const child = rightIsWorse ? right : left;
-    if (child === undefined || child.score >= newcomer.score) break;
-    heap[index] = child;
-    index = 2 * index + (rightIsWorse ? 2 : 1);
-  }
-  heap[index] = newcomer;
 }
