@@ -3,7 +3,7 @@
 import { expect, type Page, test } from "@playwright/test";
 import type { EmbeddedNara } from "../../src/nara/view/view.ts";
 import { creatureColours } from "../../src/shared/creature/colours.ts";
-import { embedLine } from "../../src/ui/components/embed-line.ts";
+import { embedLine } from "../../src/ui/base/embedding.ts";
 import { complaintsOf } from "./support/axe.ts";
 import { shortName } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";

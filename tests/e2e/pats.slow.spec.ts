@@ -1,6 +1,6 @@
 /** Readers pat an embedded nara, and its owner learns how many did (docs/explanation/embedding.md). */
 import { expect, test } from "@playwright/test";
-import { embedLine } from "../../src/ui/components/embed-line.ts";
+import { embedLine } from "../../src/ui/base/embedding.ts";
 import { statusAt } from "../server/support/web-client.ts";
 import { navigateTo, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";

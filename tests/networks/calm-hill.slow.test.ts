@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { listActivities } from "../../src/ui/base/activity.ts";
-import { createRecentLines } from "../../src/ui/base/recent-lines.ts";
-import { createNewsReader } from "../../src/ui/features/scene/read-news.ts";
+import { createRecentLines } from "../../src/ui/base/spoken-lines.ts";
+import { createNewsReader } from "../../src/ui/features/scene/scene-player.ts";
 import { createSceneQueue } from "../../src/ui/features/scene/scene-queue.ts";
 import type { News } from "../../src/ui/features/scene/scenes.ts";
 import { openLivelyVillage } from "../support/lively-village.ts";

@@ -11,7 +11,7 @@ import { createIdentity } from "../../src/nara/identity/identity.ts";
 import type { Personality } from "../../src/nara/identity/looks.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
-import { askWithJokes } from "../../src/ui/features/under-the-hood/events/memory-search.ts";
+import { askWithJokes } from "../../src/ui/features/under-the-hood/event-list-state.ts";
 import { openLivelyVillage } from "../support/lively-village.ts";
 import { seedOf } from "../support/network.ts";
 

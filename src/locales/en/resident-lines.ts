@@ -1,6 +1,6 @@
 /**
  * The residents' jokes and postcards. The page loads this file on demand. The server sends the
- * English postcards, and the page finds their translation by position (src/ui/base/resident-lines.ts).
+ * English postcards, and the page finds their translation by position (src/ui/base/spoken-lines.ts).
  */
 import type { TeaseTopic } from "../../nara/events/social.ts";
 import type { CharacterId } from "../../nara/identity/characters.ts";

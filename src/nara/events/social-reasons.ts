@@ -13,14 +13,14 @@ export type Stamp = (typeof stamps)[number];
 
 /**
  * Each language has this many jokes for plain teases. The nara cannot count them, because only the page
- * has them. src/ui/components/with-joke.test.ts fails if the numbers differ.
+ * has them. src/ui/base/spoken-lines.test.ts fails if the numbers differ.
  */
 const plainJokeCount = 40;
 
 export const jokeKeyOfIndex = (index: number): string => `joke-${index}`;
 
 /**
- * A plain tease has the reason `random`. Its jokes are texts of the page (src/ui/components/with-joke.ts), so the nara
+ * A plain tease has the reason `random`. Its jokes are texts of the page (src/ui/base/spoken-lines.ts), so the nara
  * only names the key of one.
  *
  * The key follows from the id of the event, so all devices show the same joke.

@@ -1,20 +1,28 @@
 /** The whole page: shows home or why there is none, and creates what all components share. */
 
-import { createEffect, Match, Show, Switch } from "solid-js";
+import { createEffect, createMemo, Match, Show, Switch } from "solid-js";
 import type { Catalogue } from "../../locales/catalogue.ts";
+import { addressOf } from "../../shared/addresses.ts";
 import { shortName } from "../../shared/short-name.ts";
+import { collectMemories, followUpdates, onBeforeUpdate } from "../../worker/page/app-updates.ts";
 import { applyAura, tintBrowserFrame } from "../base/apply-aura.ts";
 import type { Installer } from "../base/installer.ts";
-import { writeLastLooks } from "../base/last-looks.ts";
+import { writeLastLooks } from "../base/known-looks.ts";
 import type { createNaraClient, NaraConnection } from "../base/nara-client.ts";
-import { createPageContext, PageContextProvider, usePage, useTexts } from "../base/page-context.ts";
-import { InTurn } from "../components/in-turn.tsx";
-import { Part } from "../components/part.tsx";
-import { clearOnSignOut } from "../features/devices/clear-on-sign-out.ts";
+import { linkTo } from "../base/navigation.tsx";
+import { unsubscribeBrowser } from "../base/notifications.ts";
+import {
+  createPageContext,
+  type PageContext,
+  PageContextProvider,
+  usePage,
+  useTexts,
+} from "../base/page-context.ts";
+import { createSessionValues } from "../base/page-values.ts";
+import { InTurn, Part } from "../components/part.tsx";
 import { createTakeOver } from "../features/devices/take-over.ts";
 import { AfterNaraChoice } from "../features/handover/handover-hooks.tsx";
-import { guardNote } from "../features/notebook/guard-note.ts";
-import { keepUpToDate } from "./keep-up-to-date.ts";
+import { guardNote } from "../features/notebook/note-status.ts";
 import { loadLater } from "./load-later.tsx";
 import { Views } from "./views.tsx";
 
@@ -120,3 +128,70 @@ const unreadable = (host: HostStatus) => (host.status === "soul-unreadable" ? ho
 const erased = (host: HostStatus) => (host.status === "erased" ? host : undefined);
 const elsewhere = (host: HostStatus) => (host.status === "elsewhere" ? host : undefined);
 const onOtherDevice = (host: HostStatus) => (host.status === "on-other-device" ? host : undefined);
+
+/**
+ * Updates the page, and carries its drafts and the nara's memories across the reload
+ * (docs/explanation/updates.md).
+ */
+export function keepUpToDate(page: PageContext): void {
+  const { client, startQueue } = page;
+  const isRunning = (): boolean => client.host().status === "running";
+  const hasStarted = createMemo((before) => before || isRunning());
+  const started = new Promise<void>((resolve) => createEffect(() => hasStarted() && resolve()));
+
+  void followUpdates({
+    firstScreenShown: started.then(() => new Promise((resolve) => startQueue.add("rest", resolve))),
+    exportMemories: async () => {
+      if (!isRunning()) return undefined;
+      const exported = await client.ask("export-events", {});
+      return exported.ok ? exported.value.dump : undefined;
+    },
+  });
+  void started.then(async () => {
+    preserveDrafts(page);
+    const dump = await collectMemories();
+    if (dump !== undefined) await client.ask("import-events", { dump });
+  });
+}
+
+/**
+ * Restores the drafts that the previous build saved in this tab, and saves them before the next update.
+ * Drafts of letters need no help, because they are always stored.
+ */
+function preserveDrafts({ client, ...page }: PageContext): void {
+  const [note, setNote] = page.noteDraft;
+  const [postcard, setPostcard] = page.postcardDraft;
+  const tabValues = createSessionValues();
+  const keyOf = (name: string): string => `draft:${client.view.me.id}:${name}`;
+  const save = (name: string, text: string): boolean => tabValues.write(keyOf(name), text);
+  const read = (name: string): string | undefined => tabValues.read(keyOf(name));
+
+  const text = read("note");
+  if (text !== undefined) setNote({ text, basedOn: read("note-base") ?? "" });
+  setPostcard(read("postcard") ?? postcard());
+  tabValues.clearExcept([]);
+
+  onBeforeUpdate(() => {
+    if (postcard() !== "") save("postcard", postcard());
+    const draft = note();
+    // Without a draft, the browser does not ask whether to leave the page.
+    if (draft && save("note-base", draft.basedOn) && save("note", draft.text)) setNote(undefined);
+  });
+}
+
+/** The language belongs to the browser, and the flag to the guest of an embed on the same site. */
+const retainedValues = ["language", "guest-kept"];
+
+/** The page's part of signing out, which runs in every tab. The host has already cleared its database. */
+export function clearOnSignOut({ client, values, noteDraft: [, setNoteDraft] }: PageContext): void {
+  createEffect(() => {
+    const host = client.host();
+    if (host.status !== "signed-out") return;
+    setNoteDraft(undefined);
+    values.clearExcept(retainedValues);
+    // The state of the history outlives the reload, and leaves nothing in storage.
+    history.replaceState({ sheets: 0, isErased: host.isErased }, "", linkTo(addressOf("signIn")));
+    // Reloading discards the drafts and caches that are in memory.
+    void unsubscribeBrowser().then(() => location.reload());
+  });
+}

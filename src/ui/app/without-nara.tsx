@@ -7,14 +7,13 @@ import { isIosApp } from "../base/installer.ts";
 import { homeHref } from "../base/navigation.tsx";
 import { usePage, useTexts } from "../base/page-context.ts";
 import { Answer, createAnswer } from "../components/answer.tsx";
-import { Fold } from "../components/fields.tsx";
+import { Fold } from "../components/controls.tsx";
 import { isKeepAddress, isSignInAddress } from "../features/devices/sign-in-link.ts";
-import { UnsavedText } from "../features/notebook/unsaved-text.tsx";
-import { ImportSoul } from "../features/settings/backup.tsx";
-import { fetchReplacedNaras } from "../features/settings/fetch-replaced-naras.ts";
+import { UnsavedText } from "../features/notebook/data-loss-warnings.tsx";
+import { fetchReplacedNaras } from "../features/settings/backups.ts";
+import { ImportSoul, ReplacedNaras } from "../features/settings/replace-nara.tsx";
 import { SignIn } from "../features/settings/sign-in.tsx";
 import { SignOut } from "../features/settings/sign-out.tsx";
-import { ReplacedNaras } from "../features/settings/start-over.tsx";
 
 /** Shown in a browser without a nara if the user may have one already. */
 export const NoNara = (props: Pick<Extract<HostState, { status: "no-nara" }>, "reason">) => {

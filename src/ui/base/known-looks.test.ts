@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import { openBrowser, openForbiddingBrowser } from "../testing/memory-page-values.ts";
 import { sampleView } from "../testing/sample-view.ts";
-import { createKnownLooks, maxKnownLooks, rememberedNaras } from "./known-looks.ts";
+import { createKnownLooks, maxKnownLooks, readLastLooks, rememberedNaras } from "./known-looks.ts";
 
 const fox: NeighbourView = { ...sampleView(1, 1e12).neighbours[0]!, online: "ONLINE" };
 const beforeNewspaper = (one: NeighbourView): NeighbourView => ({
@@ -100,4 +100,14 @@ test("a resident keeps its character while the relay has not named the guides", 
   expect(known).toMatchObject({ character: "pim", nickname: "Pim" });
   expect(impostor?.character).toBeUndefined();
   expect(rememberedNaras(browser)).toMatchObject([{ name: fox.name, character: "pim" }]);
+});
+
+const pageThatStores = (text: string) => ({ ...openBrowser(), read: () => text });
+
+test("stored looks are read, and damaged ones are ignored", () => {
+  const looks = { name: "alice", aura: { primary: "#112233", secondary: "#445566" } };
+  expect(readLastLooks(pageThatStores(JSON.stringify(looks)))).toEqual(looks);
+  for (const damaged of ["{", "null", "{}", '{"name":"alice","aura":{"primary":1}}']) {
+    expect(readLastLooks(pageThatStores(damaged))).toBeUndefined();
+  }
 });

@@ -7,7 +7,7 @@
 
 import * as v from "valibot";
 import { characters } from "../../nara/identity/characters.ts";
-import type { NaraLooks, NeighbourView } from "../../nara/view/view.ts";
+import type { Aura, NaraLooks, NeighbourView } from "../../nara/view/view.ts";
 import { browserBadge } from "./names.ts";
 import { type PageValues, parseJson } from "./page-values.ts";
 
@@ -117,4 +117,28 @@ const parseKnownLooks = (text: string): Map<string, string> => {
     if (looks.success) known.set(String(key), looksOf({ character: undefined, ...looks.output }));
   }
   return known;
+};
+
+// Stores the name and the colours of my nara, so that the next start can show them immediately.
+
+export interface LastLooks {
+  readonly name: string;
+  readonly aura: Aura;
+}
+
+const key = "looks";
+
+const lastLooks = v.object({
+  name: v.string(),
+  aura: v.object({ primary: v.string(), secondary: v.string() }),
+});
+
+/** Undefined at the first start, if the stored text is damaged, and if the browser forbids storage. */
+export const readLastLooks = (values: PageValues): LastLooks | undefined => {
+  const stored = v.safeParse(lastLooks, parseJson(values.read(key)));
+  return stored.success ? stored.output : undefined;
+};
+
+export const writeLastLooks = (values: PageValues, looks: LastLooks): void => {
+  values.write(key, JSON.stringify(looks));
 };

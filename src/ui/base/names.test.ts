@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { kindOfNeighbour, withShownNames } from "./names.ts";
+import { kindOfNeighbour, shortened, withShownNames } from "./names.ts";
 
 /** The first nara is mine. */
 const shown = (nicknames: Record<string, string>): string[] => {
@@ -91,4 +91,9 @@ test("a stranger cannot pass for a character by its real name or by its nickname
     { name: "eve", nickname: "Pim", kind: "person" },
   ]);
   expect([...naras.values()].map((nara) => nara.shown)).toEqual(["Pim", "Pim #q3Zx", "Pim (eve)"]);
+});
+
+test("a shortened key keeps both ends", () => {
+  expect(shortened("r8uXyMiSrvEVD/ZQYBG8lbNOzwk9FQ+5X9emkjTVRCQ=")).toBe("r8uXyMiS…kjTVRCQ=");
+  expect(shortened("short")).toBe("short");
 });

@@ -191,3 +191,7 @@ const simplified = (text: string): string =>
 /** Does the work of `<bdi>` in plain text, such as a title: the words around it keep their order. */
 export const isolated = (text: string): string =>
   rightToLeft.test(text) ? `\u2068${text}\u2069` : text;
+
+/** The beginning and the end of a long key or id, enough for people to compare it. */
+export const shortened = (text: string): string =>
+  text.length <= 20 ? text : `${text.slice(0, 8)}…${text.slice(-8)}`;

@@ -23,8 +23,8 @@ import {
   type ToHost,
   type ToPage,
   viewPartOf,
+  withDelta,
 } from "../../worker/protocol.ts";
-import { applyMessage, emptyCopy, type HostCopy } from "./host-copy.ts";
 import type { WithKnownLooks } from "./known-looks.ts";
 import { withFriends, withoutHiddenNicknames } from "./with-friends.ts";
 
@@ -230,3 +230,45 @@ function deepCopy(value: unknown): unknown {
   if (typeof value !== "object" || value?.constructor !== Object) return value;
   return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, deepCopy(member)]));
 }
+
+// The page's copy of the host's state: one snapshot, then deltas without a gap (src/worker/protocol.ts). Pure
+// functions.
+
+export interface HostCopy {
+  /** "" until the host's first welcome. */
+  readonly epoch: string;
+  /** Number of the last state or delta. */
+  readonly seq: number;
+  readonly host: HostState;
+}
+
+export type ApplyResult =
+  | { readonly kind: "same" }
+  | { readonly kind: "changed"; readonly copy: HostCopy }
+  /** A message is missing, or the host is another one: the page must say hello again. */
+  | { readonly kind: "gap" };
+
+export const emptyCopy: HostCopy = { epoch: "", seq: 0, host: { status: "starting" } };
+
+export const applyMessage = (copy: HostCopy, message: ToPage): ApplyResult => {
+  switch (message.type) {
+    case "welcome":
+      return message.epoch === copy.epoch
+        ? { kind: "same" }
+        : { kind: "changed", copy: { ...copy, epoch: message.epoch, seq: 0 } };
+    case "state":
+      return {
+        kind: "changed",
+        copy: { epoch: message.epoch, seq: message.seq, host: message.state },
+      };
+    case "delta": {
+      if (message.epoch !== copy.epoch) return { kind: "gap" };
+      if (message.seq <= copy.seq) return { kind: "same" };
+      if (message.seq !== copy.seq + 1 || copy.host.status !== "running") return { kind: "gap" };
+      const host = { ...copy.host, view: withDelta(copy.host.view, message.delta) };
+      return { kind: "changed", copy: { ...copy, seq: message.seq, host } };
+    }
+    case "result":
+      return { kind: "same" };
+  }
+};

@@ -11,17 +11,25 @@ import {
 } from "solid-js";
 import { createStore } from "solid-js/store";
 import type { Catalogue } from "../../locales/catalogue.ts";
-import type { Absence } from "./absence.ts";
-import { type Creatures, createCreatures } from "./creatures.ts";
+import { type Creatures, createCreatures, createLandscapeMotion } from "./creatures.ts";
 import { createInstaller, type Installer } from "./installer.ts";
-import { createKnownLooks, type RememberedNara, rememberedNaras } from "./known-looks.ts";
-import { createLandscapeMotion } from "./landscape-motion.ts";
-import { type LastLooks, readLastLooks } from "./last-looks.ts";
+import {
+  createKnownLooks,
+  type LastLooks,
+  type RememberedNara,
+  readLastLooks,
+  rememberedNaras,
+} from "./known-looks.ts";
 import { createNames, type NaraNames } from "./names.ts";
 import { createNaraClient, type NaraClient, type NaraConnection } from "./nara-client.ts";
 import { createPageValues, type PageValues } from "./page-values.ts";
-import { createRecentLines, type RecentLines } from "./recent-lines.ts";
-import { loadResidentLines, type ResidentLines } from "./resident-lines.ts";
+import type { Absence } from "./page-visibility.ts";
+import {
+  createRecentLines,
+  loadResidentLines,
+  type RecentLines,
+  type ResidentLines,
+} from "./spoken-lines.ts";
 import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.ts";
 
 export interface PageContext extends Pick<ResidentLines, "identifyPostcard"> {

@@ -103,3 +103,10 @@ export const FriendOrNaraName = (
     </Show>
   );
 };
+
+/** The part of a text that only screen readers say. */
+export const hiddenWords = (words: string) => (
+  <span class="hidden">
+    <PlainNamesIn text={words} />
+  </span>
+);

@@ -1,16 +1,18 @@
 /** A part of the page that can fail alone. It then says so (docs/explanation/loading.md). */
 import {
   type Accessor,
+  createSignal,
   ErrorBoundary,
   For,
   type JSX,
   onCleanup,
   type ParentComponent,
+  Show,
   untrack,
 } from "solid-js";
 import { Dynamic } from "solid-js/web";
 import { keepTrying } from "../../shared/keep-trying.ts";
-import { useTexts } from "../base/page-context.ts";
+import { usePage, useTexts } from "../base/page-context.ts";
 
 /** The code of a component is missing. The part around it calls `load` until that succeeds. */
 export class NotLoaded extends Error {
@@ -74,5 +76,23 @@ const Notice = (props: { readonly error: unknown; readonly showAgain: () => void
         {texts.reload}
       </button>
     </p>
+  );
+};
+
+interface InTurnProps {
+  /** It belongs to what a person sees first. */
+  readonly isFirst?: boolean;
+  readonly fallback?: JSX.Element;
+  readonly children: JSX.Element;
+}
+
+/** While the page starts, its children are built in a task of their own (start-queue.ts). They fail alone. */
+export const InTurn = (props: InTurnProps) => {
+  const [isBuilt, setBuilt] = createSignal(false);
+  usePage().startQueue.add(props.isFirst ? "first" : "rest", () => setBuilt(true));
+  return (
+    <Show when={isBuilt()} fallback={props.fallback}>
+      <Part>{props.children}</Part>
+    </Show>
   );
 };

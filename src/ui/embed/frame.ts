@@ -19,15 +19,14 @@ import { shortName } from "../../shared/short-name.ts";
 import { defaultAura } from "../../shared/tokens.ts";
 import { applyAura } from "../base/apply-aura.ts";
 import { createCreatures } from "../base/creatures.ts";
-import { followNews } from "../base/follow-news.ts";
+import { followNews } from "../base/embedding.ts";
 import { writeWords } from "../base/write-words.ts";
-import creatureStyles from "../components/creature/creature.css?inline";
+import creatureStyles from "../components/creature.css?inline";
 import { outdatedAfterMs } from "../features/scene/scene-queue.ts";
 import { createStage } from "../features/scene/stage.ts";
 import thingStyles from "../features/scene/things.css?inline";
-import { wordsOf } from "./action-words.ts";
+import { ownPartLastsMs, playOwnPart, wordsOf } from "./frame-actions.ts";
 import { followHostPage, languageOfFrame, observeLeastHeight, tellHostPage } from "./host-page.ts";
-import { ownPartLastsMs, playOwnPart } from "./own-part.ts";
 
 /** How long it answers a touch. */
 const answerMs = 2800;

@@ -11,7 +11,7 @@
  * | none, only the script | the readers, at the place of the script |
  */
 
-import { withLanguage } from "../components/embed-line.ts";
+import { withLanguage } from "../base/embedding.ts";
 import type { EmbedNews, NaraEmbedElement } from "./embed-element.ts";
 import { embedTextsIn, type FromFrame, languageForFrame, type ToFrame } from "./host-page.ts";
 

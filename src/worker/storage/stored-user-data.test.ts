@@ -7,7 +7,7 @@ import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { openManners } from "../../nara/identity/manners.ts";
 import { createIdleNara } from "../../nara/testing/idle-nara.ts";
 import { createRecord } from "../../nara/user-data/records.ts";
-import { readSoulFile } from "../../ui/features/settings/soul-file.ts";
+import { readSoulFile } from "../../ui/features/settings/backups.ts";
 import { createFakeNaras } from "../testing/fake-naras.ts";
 import {
   accepted,

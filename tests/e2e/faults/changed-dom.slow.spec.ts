@@ -1,7 +1,7 @@
 /** Translation and extensions change the DOM, and the page still works (src/ui/base/own-nodes.ts). */
 import { expect, type Page, test } from "@playwright/test";
 import { addressOf } from "../../../src/shared/addresses.ts";
-import { embedLine, villageLine } from "../../../src/ui/components/embed-line.ts";
+import { embedLine, villageLine } from "../../../src/ui/base/embedding.ts";
 import { firstNeighbourName, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 import { startWebsite } from "../support/website.ts";

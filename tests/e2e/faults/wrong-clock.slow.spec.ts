@@ -1,7 +1,7 @@
 /** A nara takes the time of its server. Here the server's clock is moved, so the browser's seems wrong. */
 import { join } from "node:path";
 import { expect, test } from "@playwright/test";
-import { embedLine } from "../../../src/ui/components/embed-line.ts";
+import { embedLine } from "../../../src/ui/base/embedding.ts";
 import { navigateTo, neighbours, timeline, visitAfterBirth } from "../support/nara-page.ts";
 import { type Program, startProgram } from "../support/program.ts";
 import { buildFolder } from "../support/server.ts";

@@ -3,17 +3,17 @@
 import { createEffect, createMemo, createSignal, type JSX, on, onCleanup } from "solid-js";
 import type { NeighbourView } from "../../../nara/view/view.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
+import { troublesOf } from "../../base/connection-status.ts";
 import { usePage } from "../../base/page-context.ts";
 import type { CommandAnswer } from "../../components/answer.tsx";
-import { Creature } from "../../components/creature/creature.tsx";
+import { Creature } from "../../components/creature.tsx";
 import { PlainNamesIn } from "../../components/nara-name.tsx";
 import { Rows } from "../../components/part.tsx";
 import { gameResult } from "../../features/game/game-result.ts";
-import { troublesOf } from "../../features/home/plaza-warnings.ts";
-import { teaseResult } from "../../features/neighbours/profile/deed-results.ts";
+import { teaseResult } from "../../features/neighbours/deed-results.ts";
 import { createScenePlayer } from "../../features/scene/scene-player.ts";
 import { isAddressedTo, type News } from "../../features/scene/scenes.ts";
-import { touchAnswer } from "../../features/scene/touch-answer.ts";
+import { touchAnswer } from "../../features/scene/touch-rules.ts";
 import * as shown from "./shown-in-village.ts";
 import "./readers.css";
 

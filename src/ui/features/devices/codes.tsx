@@ -5,9 +5,9 @@ import { BarcodeDetector } from "qr/decode.js";
 import { createSignal, type JSX, onCleanup, onMount, Show } from "solid-js";
 import { useTexts } from "../../base/page-context.ts";
 import { Answer, type CommandAnswer } from "../../components/answer.tsx";
-import { CopyButton } from "../../components/copy-button.tsx";
-import { TextField } from "../../components/fields.tsx";
-import { parseLinkCode } from "./link-code.ts";
+import { TextField } from "../../components/controls.tsx";
+import { CopyButton } from "../../components/share.tsx";
+import { parseLinkCode } from "./sign-in-link.ts";
 import "./devices.css";
 
 interface EnterOrShowCodeProps {

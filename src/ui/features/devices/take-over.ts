@@ -2,8 +2,9 @@
  * Opening the nara takes it over from other devices. A new worker does that by starting. This covers the
  * cases in which the worker is old: a reload, a second tab, and an app that a phone has resumed.
  */
-import { watchHiddenTime } from "../../base/absence.ts";
+
 import type { NaraClient } from "../../base/nara-client.ts";
+import { watchHiddenTime } from "../../base/page-visibility.ts";
 
 /** A resumed nara may need this long to reconnect, and to learn that it was replaced while it was frozen. */
 const reconnectWindowMs = 60_000;

@@ -12,12 +12,11 @@ import {
 import type { DreamPicture } from "../../../nara/user-data/dream-picture.ts";
 import type { FriendView } from "../../../nara/view/view.ts";
 import { shortName } from "../../../shared/short-name.ts";
-import { noonOf } from "../../base/calendar-day.ts";
+import { shareImage, wrapLines } from "../../base/downloads.ts";
 import { useFriendName } from "../../base/friend-names.ts";
 import { usePage } from "../../base/page-context.ts";
+import { noonOf } from "../../base/time.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
-import { shareImage } from "../../components/download-file.ts";
-import { drawPrint } from "./draw-print.ts";
 import { drawDream } from "./pictures/draw-dream.ts";
 import "./dreams.css";
 
@@ -201,3 +200,50 @@ export function createDreamViews(texts: DreamTexts) {
 /** As an image, a picture adds one node to the document instead of hundreds, and needs no unique ids. */
 const imageUrl = (place: Place, picture: DreamPicture, withoutEyes: boolean): string =>
   `data:image/svg+xml,${encodeURIComponent(drawDream(place, picture, { idPrefix: "dream", withoutEyes }))}`;
+
+interface PrintTexts {
+  readonly caption: string;
+  readonly note: string;
+  /** Font families, as in CSS. */
+  readonly font: string;
+}
+
+/** In pixels. */
+const picture = { width: 1120, height: 840 };
+const margin = 48;
+const lineHeight = 68;
+
+/** Draws a dream with its caption on white paper, for sharing as an image. */
+export async function drawPrint(
+  image: HTMLImageElement,
+  { caption, note, font }: PrintTexts,
+): Promise<HTMLCanvasElement> {
+  await image.decode();
+  const canvas = document.createElement("canvas");
+  const context = canvas.getContext("2d");
+  if (context === null) return canvas;
+  const captionFont = `italic 54px ${font}`;
+  context.font = captionFont;
+  const lines = wrapLines(context, caption, picture.width);
+  const captionTop = picture.height + 1.5 * margin;
+  const noteY = captionTop + (lines.length + 1) * lineHeight;
+
+  // Resizing a canvas resets its context.
+  canvas.width = picture.width + 2 * margin;
+  canvas.height = noteY + margin;
+  context.fillStyle = "#fffdf8";
+  context.fillRect(0, 0, canvas.width, canvas.height);
+  context.font = captionFont;
+  context.fillStyle = "#3a2a10";
+  for (const [index, line] of lines.entries())
+    context.fillText(line, margin, captionTop + (index + 1) * lineHeight);
+  context.font = `36px ${font}`;
+  context.fillStyle = "#7b6a4c";
+  context.fillText(note, margin, noteY);
+
+  context.beginPath();
+  context.roundRect(margin, margin, picture.width, picture.height, 32);
+  context.clip();
+  context.drawImage(image, margin, margin, picture.width, picture.height);
+  return canvas;
+}

@@ -1,7 +1,9 @@
 /** Loads the pictures and texts of dreams. No other module may import them statically (vite.config.ts). */
-import { type JSX, Show } from "solid-js";
+import { createEffect, createMemo, type JSX, on, Show } from "solid-js";
 import type { Language } from "../../../locales/languages.ts";
 import { usePage } from "../../base/page-context.ts";
+import { createPageInSight } from "../../base/page-visibility.ts";
+import { dayOf } from "../../base/time.ts";
 import { loadOnDemand } from "../../components/on-demand.ts";
 import { Part } from "../../components/part.tsx";
 import type { DreamTexts, DreamViews } from "./dream-views.tsx";
@@ -34,3 +36,24 @@ export const WithDreamViews = (props: {
     </Part>
   );
 };
+
+/** A page can be closed without warning, so the nara records its company at this interval. */
+const rememberIntervalMs = 15_000;
+
+/**
+ * Reports the user's visits to the nara, which dreams of them (docs/explanation/dreams.md).
+ * Runs until the calling component is removed. The storage notice reports failures.
+ */
+export function reportVisits(): void {
+  const { client, now } = usePage();
+  const isVisible = createPageInSight(document);
+  // A visit that lasts past midnight brings no dream, because the nara has not slept.
+  const start = createMemo(() => `${client.view.me.id} ${client.view.me.lastStartAtMs}`);
+  createEffect(
+    on([isVisible, start], ([visible]) => {
+      if (visible) void client.ask("beginVisit", [dayOf(client.nowMs())]);
+    }),
+  );
+  const interval = createMemo(() => Math.floor(now() / rememberIntervalMs));
+  createEffect(on(interval, () => void client.ask("rememberCompany", []), { defer: true }));
+}

@@ -1,12 +1,12 @@
 /** Naras that have asked to be friends, each with Accept and Decline. */
 import { For, Show } from "solid-js";
-import type { InvitationView } from "../../../nara/view/view.ts";
+import type { InvitationView, NaraCard } from "../../../nara/view/view.ts";
+import { shortName } from "../../../shared/short-name.ts";
 import { subjectOf } from "../../base/friend-names.ts";
 import { Link, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
-import { Creature } from "../../components/creature/creature.tsx";
-import { CardName } from "./card-name.tsx";
+import { Creature } from "../../components/creature.tsx";
 
 export const Requests = (props: { readonly requests: readonly InvitationView[] }) => {
   const { client } = usePage();
@@ -47,5 +47,23 @@ export const Requests = (props: { readonly requests: readonly InvitationView[] }
         <Answer answer={answer} />
       </Show>
     </>
+  );
+};
+
+/** The name of a nara that mine may not have met. Nicknames and short names are not unique, so the full name follows. */
+export const CardName = (props: { readonly card: NaraCard }) => {
+  const label = (): string => props.card.nickname || shortName(props.card.name);
+  return (
+    <span class="card-name">
+      <bdi translate="no" class="nara-name person">
+        {label()}
+      </bdi>
+      <Show when={label() !== props.card.name}>
+        {" "}
+        <bdi translate="no" class="real-name">
+          {props.card.name}
+        </bdi>
+      </Show>
+    </span>
   );
 };

@@ -6,14 +6,14 @@ import type { GameResult } from "../../../nara/services/rock-paper-scissors.ts";
 import type { FriendView } from "../../../nara/view/view.ts";
 import type { Mood } from "../../../shared/creature/face.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
+import { isFriendAwake } from "../../base/connection-status.ts";
 import { findFriend, useNameOf } from "../../base/friend-names.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
-import { Creature } from "../../components/creature/creature.tsx";
+import { Creature } from "../../components/creature.tsx";
 import { Dialog } from "../../components/dialog.tsx";
 import { MailTrouble, markOthersRead } from "../../components/friend-mail.tsx";
 import { FriendOrNaraName, NamesIn, NaraName } from "../../components/nara-name.tsx";
-import { isFriendAwake } from "../../components/shown-online.ts";
 import { describeHands, gameResult } from "./game-result.ts";
 import "./game.css";
 

@@ -17,8 +17,8 @@ import { unsubscribeBrowser } from "../../base/notifications.ts";
 import { type PageFlag, usePage } from "../../base/page-context.ts";
 import { createPageValues, createSessionValues, type PageValues } from "../../base/page-values.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
-import { Creature } from "../../components/creature/creature.tsx";
-import { fetchReplacedNaras } from "../settings/fetch-replaced-naras.ts";
+import { Creature } from "../../components/creature.tsx";
+import { fetchReplacedNaras } from "../settings/backups.ts";
 import { conflictValue, noticeValue, readDomainChange, stayValue } from "./handover-state.ts";
 
 const textsIn = { en, es } satisfies Record<Language, typeof en>;

@@ -1,12 +1,10 @@
 /** My nara in its landscape, with its name below. Around it, events are played. */
-import { createSignal, For, Show } from "solid-js";
+import { type Accessor, createEffect, createSignal, For, onCleanup, Show } from "solid-js";
 import type { Mood } from "../../../shared/creature/face.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
-import { Creature } from "../../components/creature/creature.tsx";
-import { InTurn } from "../../components/in-turn.tsx";
+import { Creature } from "../../components/creature.tsx";
+import { InTurn } from "../../components/part.tsx";
 import { Scene } from "../scene/scene.tsx";
-import { Birth } from "./birth/birth.tsx";
-import type { BirthSteps } from "./birth/birth-steps.ts";
 
 export const Hero = (props: {
   readonly birth: BirthSteps;
@@ -63,4 +61,85 @@ const newbornMoods: Partial<Record<ReturnType<BirthSteps["step"]>, Mood>> = {
   condensing: "asleep",
   named: "startled",
   "in-character": "happy",
+};
+
+/** The animation of a nara's birth. Escape, the mouse wheel and a button skip it. */
+export const Birth = (props: { readonly birth: BirthSteps }) => {
+  const texts = useTexts("birth");
+  const line = (): string => {
+    const step = props.birth.step();
+    return step === "home" ? "" : texts.steps[step];
+  };
+  const onKey = (event: KeyboardEvent): void => {
+    if (event.key === "Escape") props.birth.skip();
+  };
+  const onWheel = (): void => props.birth.skip();
+  window.addEventListener("keydown", onKey);
+  window.addEventListener("wheel", onWheel, { passive: true });
+  onCleanup(() => {
+    window.removeEventListener("keydown", onKey);
+    window.removeEventListener("wheel", onWheel);
+  });
+  return (
+    <>
+      <div class="motes" aria-hidden="true">
+        <For each={Array.from({ length: 18 })}>
+          {(_, at) => <i ref={(mote) => placeMote(mote, at())} />}
+        </For>
+      </div>
+      <p class="birth-line" role="status">
+        <span>{line()}</span>
+      </p>
+      <button type="button" class="quiet skip" onClick={() => props.birth.skip()}>
+        {texts.skip}
+      </button>
+    </>
+  );
+};
+
+/** Spreads the motes around the centre, each a golden angle (2.4 rad) after the one before. */
+const placeMote = (mote: HTMLElement, at: number): void => {
+  const angle = at * 2.4;
+  const reach = 9 + (at % 5) * 2.5;
+  mote.style.setProperty("--from-x", `${(Math.cos(angle) * reach).toFixed(1)}rem`);
+  mote.style.setProperty("--from-y", `${(Math.sin(angle) * reach).toFixed(1)}rem`);
+  // Negative, because the main thread would have to start each mote that waits.
+  mote.style.setProperty("animation-delay", `${at * -130}ms`);
+};
+
+/** `home` is the last step. Later visits begin with it. */
+export type BirthStep = "stirring" | "condensing" | "named" | "in-character" | "home";
+
+const after: Readonly<Record<BirthStep, { readonly lastsMs: number; readonly next: BirthStep }>> = {
+  stirring: { lastsMs: 1700, next: "condensing" },
+  condensing: { lastsMs: 2300, next: "named" },
+  named: { lastsMs: 1900, next: "in-character" },
+  "in-character": { lastsMs: 2100, next: "home" },
+  home: { lastsMs: 0, next: "home" },
+};
+
+export interface BirthSteps {
+  readonly step: Accessor<BirthStep>;
+  skip(): void;
+}
+
+/**
+ * The steps of the birth animation. The nara already runs while the animation plays.
+ *
+ * @param isShown false on later visits, and for people who want no animation.
+ * @param isCovered while a sheet covers the home page, the animation waits.
+ */
+export const createBirthSteps = (
+  page: Window,
+  isShown: boolean,
+  isCovered: Accessor<boolean>,
+): BirthSteps => {
+  const [step, setStep] = createSignal<BirthStep>(isShown ? "stirring" : "home");
+  createEffect(() => {
+    const { lastsMs, next } = after[step()];
+    if (next === step() || isCovered()) return;
+    const timer = page.setTimeout(() => setStep(next), lastsMs);
+    onCleanup(() => page.clearTimeout(timer));
+  });
+  return { step, skip: () => setStep("home") };
 };

@@ -1,24 +1,27 @@
 /** The home page: my nara in its landscape, its aura and clout, and the diary. */
-import { createEffect, createSignal, onCleanup, Show } from "solid-js";
-import { Link, useViews } from "../../base/navigation.tsx";
-import { usePage } from "../../base/page-context.ts";
-import { InTurn } from "../../components/in-turn.tsx";
+import { createEffect, createMemo, createSignal, For, onCleanup, Show } from "solid-js";
+import { parseBlockedReason } from "../../../shared/operator.ts";
+import { isLeftOnPurpose, offlineText, troublesOf } from "../../base/connection-status.ts";
+import { HoodLink, Link, useViews } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
+import { InTurn } from "../../components/part.tsx";
 import { Requests } from "../friends/requests.tsx";
 import { MovedNoticeSlot } from "../handover/handover-hooks.tsx";
 import { LetterCard } from "../post/letters/unread-letters.tsx";
 import { PresentAtDoor } from "../residents/residents.tsx";
-import { AuraCard } from "./aura.tsx";
-import { createBirthSteps } from "./birth/birth-steps.ts";
-import { CloutCard } from "./clout-card.tsx";
-import { Diary } from "./diary/diary.tsx";
-import { NapOfferSlot, TodaysDreamSlot } from "./dream-slots.tsx";
-import { Hero } from "./hero.tsx";
-import { InstallOffer } from "./install/install-offer.tsx";
-import { NameQuestion } from "./name-question.tsx";
-import { NotificationOffer } from "./notification-offer.tsx";
-import { PlazaNotice } from "./plaza-notice.tsx";
-import { RecoveryOffer, SignInLink } from "./recovery-notices.tsx";
-import { UndoNotice } from "./undo-notice.tsx";
+import { fetchReplacedNaras } from "../settings/backups.ts";
+import { AuraCard, CloutCard } from "./cards.tsx";
+import { Diary } from "./diary.tsx";
+import { createBirthSteps, Hero } from "./hero.tsx";
+import {
+  InstallOffer,
+  NameQuestion,
+  NapOfferSlot,
+  NotificationOffer,
+  RecoveryOffer,
+  SignInLink,
+  TodaysDreamSlot,
+} from "./offers.tsx";
 
 export const Home = () => {
   const { client, catalogue, flags, reducedMotion, startQueue } = usePage();
@@ -77,5 +80,80 @@ export const Home = () => {
         </InTurn>
       </div>
     </>
+  );
+};
+
+/** Warns about a lost connection, a failed postcard, and a wrong clock. */
+export const PlazaNotice = () => {
+  const { client, now } = usePage();
+  const texts = useTexts("notices");
+  const offline = createMemo(() => {
+    const { plaza } = client.view;
+    // Retrying does not help a blocked user, so only the block is shown.
+    return plaza.state === "offline" && !parseBlockedReason(plaza.reason) ? plaza : undefined;
+  });
+  return (
+    <>
+      <div role="status">
+        <For each={troublesOf(texts, client)}>{(line) => <p class="notice">{line}</p>}</For>
+        <Show when={client.outbox.some(({ state }) => state === "failed")}>
+          <p class="notice">
+            <Link view="post">{texts.failedPostcard}</Link>
+          </p>
+        </Show>
+      </div>
+      <Show when={offline()}>
+        {(plaza) => (
+          <p class="notice-more">
+            {offlineText(texts, now(), plaza())}{" "}
+            <Show when={isLeftOnPurpose(offline()) || client.settings().plazaUrl !== ""}>
+              <HoodLink tab="connection" class="link">
+                {texts.checkConnection}
+              </HoodLink>
+            </Show>
+          </p>
+        )}
+      </Show>
+    </>
+  );
+};
+
+/** After this time, the way back is only in the settings. */
+const shownForMs = 600_000;
+
+/** For some minutes after a nara was replaced, shows the way back to it. */
+export const UndoNotice = () => {
+  const { client, flags, names, now } = usePage();
+  const texts = useTexts("notices");
+  const replaced = fetchReplacedNaras(client);
+  const [isClosed, setClosed] = createSignal(false);
+  const recent = () => {
+    const nara = replaced()?.[0];
+    // The user has just chosen between a pinned nara and the current one (handover.tsx).
+    if (nara === undefined || nara.isPinned || now() - nara.replacedAtMs >= shownForMs)
+      return undefined;
+    return isClosed() || flags.has(`undo-notice-closed-${nara.replacedAtMs}`) ? undefined : nara;
+  };
+  const close = (replacedAtMs: number): void => {
+    flags.set(`undo-notice-closed-${replacedAtMs}`, true);
+    setClosed(true);
+  };
+  return (
+    <Show when={recent()}>
+      {(nara) => (
+        <p class="notice">
+          {texts.replaced(
+            <bdi translate="no">{names.plainName(client.view.me.name)}</bdi>,
+            <bdi translate="no">{names.plainName(nara().name)}</bdi>,
+          )}{" "}
+          <Link view="settings" class="link">
+            {texts.bringBack(<bdi translate="no">{names.plainName(nara().name)}</bdi>)}
+          </Link>{" "}
+          <button type="button" onClick={() => close(nara().replacedAtMs)}>
+            {texts.dismiss}
+          </button>
+        </p>
+      )}
+    </Show>
   );
 };

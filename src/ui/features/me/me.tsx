@@ -1,16 +1,16 @@
 /** The page about my nara, with the ways to all that belongs to it; and the help. */
 
-import { For, Show } from "solid-js";
+import { createResource, For, Show } from "solid-js";
 import { buzzLevel } from "../../../locales/formats.ts";
+import { type OperatorInfo, operatorPath } from "../../../shared/operator.ts";
+import { fetchText, hasServer } from "../../../worker/base/own-server.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
-import { Creature } from "../../components/creature/creature.tsx";
+import { Creature } from "../../components/creature.tsx";
 import { Dialog } from "../../components/dialog.tsx";
-import { EmbedOffer } from "../../components/embed-offer.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
-import { ShareNara } from "../../components/share-nara.tsx";
-import { HowToInstall } from "../home/install/how-to-install.tsx";
-import { OperatorLinks } from "../moderation/operator-links.tsx";
+import { EmbedOffer, ShareNara } from "../../components/share.tsx";
+import { HowToInstall } from "../home/offers.tsx";
 import "./me.css";
 
 /** The views that Me leads to, with the paths of their pictures, 24 units wide and high. */
@@ -98,3 +98,45 @@ export const About = () => {
     </Dialog>
   );
 };
+
+/** The operator's contact and terms of use, for the help. */
+export const OperatorLinks = () => {
+  const texts = useTexts("moderation");
+  const [resource] = createResource(hasServer, fetchOperator);
+  const operator = (): OperatorInfo => (resource.state === "ready" ? resource() : {});
+  return (
+    <Show when={operator().contact ?? operator().termsUrl}>
+      <section class="field operator-links">
+        <h3>{texts.operator}</h3>
+        <Show when={operator().contact}>
+          {(contact) => (
+            <p>
+              {texts.contact}{" "}
+              <a href={toHref(contact())} target="_blank" rel="noopener noreferrer" translate="no">
+                {contact()}
+              </a>
+            </p>
+          )}
+        </Show>
+        <Show when={operator().termsUrl}>
+          {(url) => (
+            <p>
+              <a href={url()} target="_blank" rel="noopener noreferrer">
+                {texts.terms}
+              </a>
+            </p>
+          )}
+        </Show>
+      </section>
+    </Show>
+  );
+};
+
+/** It comes from the server that also serves the program, so it is trusted. */
+async function fetchOperator(): Promise<OperatorInfo> {
+  const response = await fetchText(operatorPath);
+  return response?.status === 200 ? JSON.parse(response.text) : {};
+}
+
+const toHref = (contact: string): string =>
+  /^https?:/i.test(contact) ? contact : `mailto:${contact}`;

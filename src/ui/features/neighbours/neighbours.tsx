@@ -1,22 +1,29 @@
 /** The page with all neighbours: friends first, then other people, then residents. */
 
-import { createMemo, createSignal, For, type JSX, Show } from "solid-js";
+import {
+  createComputed,
+  createEffect,
+  createMemo,
+  createSignal,
+  For,
+  type JSX,
+  on,
+  Show,
+} from "solid-js";
 import { hasWords } from "../../../nara/codec/written-text.ts";
 import type { FriendView, NeighbourView } from "../../../nara/view/view.ts";
 import type { CreatureLooks } from "../../../shared/creature/drawing.ts";
 import { askNara } from "../../base/ask-nara.ts";
-import { findFriend, subjectOf } from "../../base/friend-names.ts";
+import { isCutOff, type ShownOnline, shownOnline } from "../../base/connection-status.ts";
+import { findFriend, relationTo, subjectOf } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { asNeighbour } from "../../base/with-friends.ts";
-import { Creature } from "../../components/creature/creature.tsx";
+import { Creature } from "../../components/creature.tsx";
 import { FriendOrNaraName } from "../../components/nara-name.tsx";
 import { Page } from "../../components/page.tsx";
 import { Rows } from "../../components/part.tsx";
-import { isCutOff, shownOnline } from "../../components/shown-online.ts";
 import { Requests } from "../friends/requests.tsx";
-import { keepFocus } from "./keep-focus.ts";
-import { OnlineStatus } from "./online-status.tsx";
 import { sortNeighbours } from "./sort-neighbours.ts";
 import "./neighbours.css";
 
@@ -186,3 +193,40 @@ const LastVisit = () => {
     </Show>
   );
 };
+
+/** The online status of a neighbour as an icon and a word. Each status has its own shape. */
+export const OnlineStatus = (props: {
+  readonly online: ShownOnline;
+  readonly publicKey?: string;
+}) => {
+  const texts = useTexts("common");
+  const { view } = usePage().client;
+  const { relations } = useTexts("friendship");
+  const isDeleted = (): boolean => relationTo(view, props.publicKey) === "deleted";
+  return (
+    <span class="online-status" data-online={isDeleted() ? "" : props.online}>
+      <svg viewBox="0 0 12 12" aria-hidden="true">
+        <circle cx="6" cy="6" r="4.200" />
+      </svg>
+      {isDeleted() ? relations.deleted : texts.online[props.online]}
+    </span>
+  );
+};
+
+/**
+ * If the order of a list changes, the browser takes the focus from the item that moves. This gives it back.
+ *
+ * @returns a function for the `ref` of the list
+ */
+export const keepFocus =
+  (items: () => unknown) =>
+  (list: HTMLElement): void => {
+    let focused: HTMLElement | null = null;
+    // This runs before the items move, and the effect runs afterwards.
+    createComputed(
+      on(items, () => {
+        focused = list.querySelector(":focus");
+      }),
+    );
+    createEffect(on(items, () => focused?.focus({ preventScroll: true })));
+  };

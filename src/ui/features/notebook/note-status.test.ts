@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { notebook as texts } from "../../../locales/en/me.ts";
+import { notebook as texts } from "../../../locales/en/settings.ts";
 import { excessBytes, noteSafety, updatedDraft } from "./note-status.ts";
 
 const kept = (count: number, savedAtMs = 1) => ({

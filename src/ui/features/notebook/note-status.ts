@@ -1,7 +1,9 @@
-/** Whether the note is safe, whether it fits, and what becomes of text that is not saved yet. */
+/** Whether the note is safe and fits, and the protection of text that is not saved yet. */
+
+import { createEffect, createMemo, on, onCleanup } from "solid-js";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { StashView } from "../../../nara/view/view.ts";
-import type { NoteDraft } from "../../base/page-context.ts";
+import type { NoteDraft, PageContext } from "../../base/page-context.ts";
 
 type NoteState = Pick<StashView, "savedAtMs" | "isSearching" | "confidants" | "wanted">;
 
@@ -38,4 +40,40 @@ export function updatedDraft(
   if (draft === undefined || draft.text === savedText) return undefined;
   const isSeen = ["", draft.basedOn, sentText].includes(savedText);
   return { text: isSeen ? draft.text : `${savedText}\n\n${draft.text}`, basedOn: savedText };
+}
+
+type NotePage = Pick<PageContext, "client" | "noteDraft">;
+
+const isRunning = (client: NotePage["client"]): boolean => client.host().status === "running";
+
+/** The note is only in memory: neither the device, the server nor a confidant has it. */
+export const isNoteInDanger = ({ storage, view }: NotePage["client"]): boolean =>
+  storage() !== "working" &&
+  view.sync.state !== "synced" &&
+  view.stash.savedAtMs > 0 &&
+  view.stash.confidants.length === 0;
+
+/** Whether text would be lost if this page and its nara stopped now. */
+export const wouldLoseText = ({ client, noteDraft: [draft] }: NotePage): boolean =>
+  draft() !== undefined || (isRunning(client) && isNoteInDanger(client));
+
+/** Protects the note and its draft on every view, also while the notebook is closed. */
+export function guardNote(page: NotePage): void {
+  const { client } = page;
+  const [, setDraft] = page.noteDraft;
+
+  // The draft of one nara must not replace the note of the next one.
+  const ownerId = createMemo<string>(
+    (lastId) => (isRunning(client) ? client.view.me.id : lastId),
+    "",
+  );
+  createEffect(on(ownerId, () => setDraft(undefined)));
+
+  const askBeforeClosing = (event: Event): void => event.preventDefault();
+  createEffect(() => {
+    // A soul that was deleted from the storage would be lost in the same way.
+    if (!wouldLoseText(page) && client.storage() !== "cleared") return;
+    window.addEventListener("beforeunload", askBeforeClosing);
+    onCleanup(() => window.removeEventListener("beforeunload", askBeforeClosing));
+  });
 }

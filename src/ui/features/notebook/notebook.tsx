@@ -2,14 +2,13 @@
 
 import { createEffect, createSignal, For, on, Show, untrack } from "solid-js";
 import { longestNoteBytes } from "../../../worker/protocol.ts";
+import { isCutOff } from "../../base/connection-status.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
-import { Face } from "../../components/creature/creature.tsx";
+import { Face } from "../../components/creature.tsx";
 import { Dialog } from "../../components/dialog.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
-import { isCutOff } from "../../components/shown-online.ts";
-import { isNoteInDanger } from "./guard-note.ts";
-import { excessBytes, noteSafety, updatedDraft } from "./note-status.ts";
+import { excessBytes, isNoteInDanger, noteSafety, updatedDraft } from "./note-status.ts";
 import "./notebook.css";
 
 export const Notebook = () => {

@@ -6,7 +6,7 @@ import { postcardLimit } from "../../../worker/protocol.ts";
 import { useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
-import { Creature } from "../../components/creature/creature.tsx";
+import { Creature } from "../../components/creature.tsx";
 import { createJustFocused, excessOf, lengthOf, messageError, sharedText } from "./draft.ts";
 
 export const PostcardForm = () => {

@@ -4,7 +4,9 @@
  * Apart from messages, they are stored as facts, so that they can be shown in any language.
  */
 
+import { type Accessor, createEffect, createMemo, createSignal, on } from "solid-js";
 import type { GameResult } from "../../../nara/services/rock-paper-scissors.ts";
+import type { Souvenir } from "../../../nara/services/user-data/album.ts";
 import type {
   Aura,
   CarriedPostcard,
@@ -14,11 +16,16 @@ import type {
 } from "../../../nara/view/view.ts";
 import type { NaraView } from "../../../nara/view/view-parts.ts";
 import { handIcons } from "../../../worker/protocol.ts";
-import { type Activity, type ActivityOf, fromReturnedCard } from "../../base/activity.ts";
-import type { Souvenir } from "../../base/album.ts";
+import {
+  type Activity,
+  type ActivityOf,
+  fromReturnedCard,
+  listActivities,
+} from "../../base/activity.ts";
+import { askNara } from "../../base/ask-nara.ts";
+import { usePage } from "../../base/page-context.ts";
 import { gameWith, handOf } from "../game/game-result.ts";
-import { answeredCardId } from "./answers.ts";
-import { firstCharacter } from "./journey.ts";
+import { answeredCardId, firstCharacter } from "./journey.ts";
 
 type Mark = Souvenir["marks"][number];
 
@@ -194,4 +201,63 @@ const copyOf = ({ primary, secondary }: Aura): Aura => ({ primary, secondary });
 const looksOf = ({ name, id, aura, personality }: NaraLooks): Souvenir["nara"] => {
   const { agreeableness, sociability, chill } = personality;
   return { name, id, aura: copyOf(aura), personality: { agreeableness, sociability, chill } };
+};
+
+export type { Souvenir };
+
+/** The souvenirs, newest first. They are reloaded when another tab or device changes them. */
+export function useAlbum() {
+  const { view } = usePage().client;
+  const { value, trouble } = askNara("listSouvenirs", (): [] => [], {
+    again: () => [view.me.id, view.album.revision],
+  });
+  return {
+    souvenirs: (): readonly Souvenir[] => value() ?? [],
+    isLoading: (): boolean => value() === undefined && trouble() === undefined,
+  };
+}
+
+/**
+ * Adds the current souvenirs, and later each new one, until the component that called this is removed.
+ *
+ * @returns why the latest ones could not be saved; undefined if they were
+ */
+export const keepSouvenirs = (): Accessor<string | undefined> => {
+  const { client, identifyPostcard } = usePage();
+  const [error, setError] = createSignal<string>();
+  const { view } = client;
+  const activities = createMemo(() => listActivities(view));
+  const fromResidents = () =>
+    view.postcards.carriedCards.flatMap((card) => {
+      const id = identifyPostcard(card);
+      return id === undefined ? [] : residentPostcardSouvenir(id, card, view);
+    });
+  /** Changes whenever there may be a new souvenir. */
+  const latest = (): string =>
+    [
+      view.me.id,
+      ...[...souvenirsIn(activities(), [], view), ...fromResidents()].map(({ id }) => id),
+      activities().findLast(({ type, isMine }) => type === "stamp" && isMine)?.id,
+      view.memory.kinds.find(({ kind }) => kind === "checkpoint")?.held,
+    ].join();
+
+  const keep = async () => {
+    const album = await client.ask("listSouvenirs", []);
+    if (!album.ok) return album;
+    const ownCards = returnedCards(souvenirsOf(album.value, view.me.id), view.postcards.home);
+    const found = [...souvenirsIn(activities(), ownCards, view), ...fromResidents()];
+    const checkpoints = await client.ask("checkpoints", { name: view.me.name });
+    if (checkpoints.ok) {
+      found.push(...checkpoints.value.map((one) => checkpointSouvenir(one, view)));
+    }
+    return client.ask("addSouvenirs", [found]);
+  };
+
+  createEffect(
+    on([createMemo(latest), client.storage], async () => {
+      const saved = await keep();
+      setError(saved.ok ? undefined : saved.refusal);
+    }),
+  );
+  return error;
 };

@@ -5,7 +5,7 @@ import type { CharacterId } from "../../../nara/identity/characters.ts";
 import type { CharacterView, StoryPart } from "../../../nara/services/acquaintances.ts";
 import { usePage } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
-import { Face } from "../../components/creature/creature.tsx";
+import { Face } from "../../components/creature.tsx";
 import { PresentPicture } from "./present-pictures.tsx";
 import "./presents.css";
 

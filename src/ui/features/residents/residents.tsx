@@ -5,11 +5,11 @@
 import { type Component, createEffect, createMemo, Show } from "solid-js";
 import type { Language } from "../../../locales/languages.ts";
 import type { CharacterId } from "../../../nara/identity/characters.ts";
+import { shownOnline } from "../../base/connection-status.ts";
 import { usePage } from "../../base/page-context.ts";
-import { createPageInSight } from "../../base/page-in-sight.ts";
+import { createPageInSight } from "../../base/page-visibility.ts";
 import { loadOnDemand } from "../../components/on-demand.ts";
 import { Part } from "../../components/part.tsx";
-import { shownOnline } from "../../components/shown-online.ts";
 import type { StoryTexts } from "./present-views.tsx";
 
 type PresentViews = typeof import("./present-views.tsx");

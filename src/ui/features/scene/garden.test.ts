@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { dayOf } from "../../base/calendar-day.ts";
+import { dayOf } from "../../base/time.ts";
 import { openBrowser } from "../../testing/memory-page-values.ts";
 import { gardenOf, visitGarden } from "./garden.ts";
 

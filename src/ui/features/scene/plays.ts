@@ -3,7 +3,7 @@ import type { Personality } from "../../../nara/view/view.ts";
 import { type Mood, type Temper, temperOf } from "../../../shared/creature/face.ts";
 import { handIcons } from "../../../worker/protocol.ts";
 import type { ActivityOf } from "../../base/activity.ts";
-import type { RecentLines } from "../../base/recent-lines.ts";
+import type { RecentLines } from "../../base/spoken-lines.ts";
 import {
   arc,
   bows,

@@ -2,8 +2,8 @@
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { NaraView } from "../../../nara/view/view-parts.ts";
+import { shownOnline } from "../../base/connection-status.ts";
 import { findFriend } from "../../base/friend-names.ts";
-import { shownOnline } from "../../components/shown-online.ts";
 import type { News } from "./scenes.ts";
 
 export interface Reply {

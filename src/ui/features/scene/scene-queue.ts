@@ -2,7 +2,7 @@
  * Decides which news is played next, and when. What people do is played at once. Everything else is
  * ambient: after the first minute of a visit it is played once per half minute, and never twice in half an hour.
  */
-import type { RecentLines } from "../../base/recent-lines.ts";
+import type { RecentLines } from "../../base/spoken-lines.ts";
 import { isAddressedTo, type News, narasIn, onePerActor, sceneOf } from "./scenes.ts";
 
 export interface SceneQueue {

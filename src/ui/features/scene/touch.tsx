@@ -4,8 +4,7 @@ import { createSignal, onCleanup, Show } from "solid-js";
 import { clamp } from "../../../shared/clamp.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import type { Point } from "./stage.ts";
-import { throwPath } from "./throw-path.ts";
-import { type Gesture, touchAnswer } from "./touch-answer.ts";
+import { type Gesture, throwPath, touchAnswer } from "./touch-rules.ts";
 
 interface TouchProps {
   /** The whole scene. */

@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { PageFlag } from "../../base/page-context.ts";
-import { cueOf, tonesOf } from "./tunes.ts";
-import { createVoice } from "./voice.ts";
+import { createVoice, cueOf, tonesOf } from "./voice.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

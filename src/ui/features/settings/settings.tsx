@@ -1,30 +1,35 @@
 /** The everyday settings, on one page. Rare steps are folded. Technical settings are under the hood. */
-
 import { useSearchParams } from "@solidjs/router";
-import { createEffect, createMemo, createSignal, For, on, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, For, on, onMount, Show } from "solid-js";
 import { languages } from "../../../locales/catalogue.ts";
 import type { Language } from "../../../locales/languages.ts";
 import { cleanText, excessCharacters } from "../../../nara/codec/written-text.ts";
 import { hasServer } from "../../../worker/base/own-server.ts";
 import { nicknameLimit } from "../../../worker/protocol.ts";
+import { blockedName } from "../../base/friend-names.ts";
 import { useViews } from "../../base/navigation.tsx";
+import { useNotifications } from "../../base/notifications.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { storeLanguage } from "../../base/page-language.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
+import { Answer, type CommandAnswer, createAnswer } from "../../components/answer.tsx";
+import {
+  createSettingChanges,
+  Fold,
+  Select,
+  TextField,
+  Toggle,
+} from "../../components/controls.tsx";
+import { Face } from "../../components/creature.tsx";
 import { Dialog } from "../../components/dialog.tsx";
-import { createSettingChanges, Fold, Select, TextField, Toggle } from "../../components/fields.tsx";
-import { AddDevice } from "../devices/add-device.tsx";
-import { RecoveryOptions } from "../devices/recovery-options.tsx";
-import { BlockedNaras } from "./blocked-naras.tsx";
-import { formatMinute, parseMinute } from "./clock-time.ts";
-import { DeleteNara } from "./delete-nara.tsx";
-import { NotificationSwitch } from "./notification-switch.tsx";
-import { saveBackup } from "./save-backup.ts";
+import { hiddenWords } from "../../components/nara-name.tsx";
+import { AddDevice, RecoveryOptions } from "../devices/recovery-options.tsx";
+import { saveBackup } from "./backups.ts";
+import { ReplacedNaras, StartOver } from "./replace-nara.tsx";
+import { formatMinute, parseMinute } from "./settings-input.ts";
 import { SignIn } from "./sign-in.tsx";
-import { SignOut } from "./sign-out.tsx";
-import { ReplacedNaras, StartOver } from "./start-over.tsx";
+import { DeleteNara, SignOut } from "./sign-out.tsx";
 import { StorageNotice } from "./storage-notice.tsx";
-import { SyncSettings } from "./sync-settings.tsx";
+import "../moderation/moderation.css";
 
 /** With `?backup` in the address, the button for the backup has the focus. */
 export const Settings = () => {
@@ -205,5 +210,125 @@ const ThisDevice = () => {
       </For>
       <Answer answer={answer} />
     </section>
+  );
+};
+
+/** The switch for notifications, or the reason why there are none. */
+export const NotificationSwitch = (props: { readonly answer: CommandAnswer }) => {
+  const texts = useTexts("notifications");
+  const { isOn, isOverQuota, obstacle, turnOn, turnOff } = useNotifications();
+  return (
+    <Show
+      when={!isOn() && obstacle()}
+      fallback={
+        <Toggle
+          label={texts.label}
+          meaning={isOverQuota() ? texts.overQuota : texts.meaning}
+          isOn={isOn()}
+          onChange={(on) => props.answer.waitFor(on ? turnOn() : turnOff())}
+        />
+      }
+    >
+      {(found) => (
+        <p class="setting">
+          <span>
+            {texts.label} <small>{texts.obstacles[found()]}</small>
+          </span>
+        </p>
+      )}
+    </Show>
+  );
+};
+
+/** The state of the server's encrypted copy, and the switch that turns sync on or off for all devices. */
+export const SyncSettings = () => {
+  const { client, now } = usePage();
+  const texts = useTexts("sync");
+  const { timeAgo, cancel } = useTexts("common");
+  const answer = createAnswer();
+  const [isConfirming, setConfirming] = createSignal(false);
+  let section!: HTMLElement;
+
+  const status = (): string => {
+    const { state, isEnabled, syncedAtMs = now() } = client.view.sync;
+    if (state === "unsupported") return texts.states.unsupported;
+    // The state lags behind the switch until the server has responded.
+    if (!isEnabled) return state === "off" ? texts.states.off : texts.deleting;
+    if (state === "synced") return texts.synced(timeAgo(now(), Math.min(now(), syncedAtMs)));
+    return texts.states[state === "off" ? "syncing" : state];
+  };
+  const setEnabled = (isEnabled: boolean) =>
+    answer.waitFor(client.ask("setSyncEnabled", [isEnabled]));
+  const stopConfirming = (): void => {
+    setConfirming(false);
+    section.querySelector("input")?.focus();
+  };
+
+  return (
+    <section class="group" aria-label={texts.title} ref={section}>
+      <h3>{texts.title}</h3>
+      <Show when={client.view.sync.state !== "unsupported"}>
+        <Toggle
+          {...texts.toggle}
+          isOn={client.view.sync.isEnabled}
+          onChange={(isOn) => (isOn ? setEnabled(true) : setConfirming(true))}
+        />
+      </Show>
+      <div class="stack">
+        <p class="help" classList={{ trouble: client.view.sync.state === "quota" }}>
+          {status()}
+        </p>
+        <Show when={isConfirming()}>
+          <div class="found" ref={(box) => onMount(() => box.scrollIntoView({ block: "nearest" }))}>
+            <p role="alert">{texts.turnOffWarning}</p>
+            <div class="buttons">
+              <button type="button" onClick={stopConfirming}>
+                {cancel}
+              </button>
+              <button
+                type="button"
+                class="danger"
+                onClick={() => setEnabled(false).then(stopConfirming)}
+              >
+                {texts.turnOff}
+              </button>
+            </div>
+          </div>
+        </Show>
+      </div>
+      <Answer answer={answer} />
+    </section>
+  );
+};
+
+/** All blocked naras, also those that my nara has forgotten. */
+export const BlockedNaras = () => {
+  const { client } = usePage();
+  const texts = useTexts("friendship");
+  const answer = createAnswer();
+  return (
+    <Show when={client.view.friends.blocked.length > 0}>
+      <section class="group" aria-label={texts.blocked}>
+        <h3>{texts.blocked}</h3>
+        <For each={client.view.friends.blocked}>
+          {(nara) => (
+            <div class="setting blocked-nara">
+              <Face name={nara.name} looks={nara.card} size={36} />
+              <span translate="no">{blockedName(nara)}</span>
+              <button
+                type="button"
+                onClick={() =>
+                  void answer.waitFor(client.ask("block", [nara.key, nara.name, false]))
+                }
+              >
+                {texts.unblock}
+                {hiddenWords(` ${blockedName(nara)}`)}
+              </button>
+            </div>
+          )}
+        </For>
+        <Answer answer={answer} />
+      </section>
+    </Show>
   );
 };

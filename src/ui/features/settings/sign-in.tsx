@@ -2,27 +2,29 @@
 import { createResource, createSignal, Match, onCleanup, onMount, Show, Switch } from "solid-js";
 import type { Outcome } from "../../../nara/base/outcome.ts";
 import { hasServer } from "../../../worker/base/own-server.ts";
+import { isEmptyNewborn } from "../../../worker/protocol.ts";
+import { addressOfFrame, followNews } from "../../base/embedding.ts";
 import { useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, type CommandAnswer, createAnswer } from "../../components/answer.tsx";
+import { Fold, GuardedButton, TextField } from "../../components/controls.tsx";
+import { Creature } from "../../components/creature.tsx";
 import { Dialog } from "../../components/dialog.tsx";
-import { Fold, TextField } from "../../components/fields.tsx";
 import { CodeForm, EnterOrShowCode, ShownCode } from "../devices/codes.tsx";
-import { ConfirmNara } from "../devices/confirm-nara.tsx";
-import { newLinkCode, parseLinkCode } from "../devices/link-code.ts";
-import { canUsePasskeys, readPasskey } from "../devices/passkeys.ts";
+import { canUsePasskeys, readPasskey } from "../devices/recovery-options.tsx";
 import {
   hasSecretInAddress,
   isKeepAddress,
-  takeSecretFromAddress,
-} from "../devices/sign-in-link.ts";
-import {
+  newLinkCode,
+  parseLinkCode,
   parseRecoveryKey,
   receiveSoul,
   recoverSoul,
+  takeSecretFromAddress,
   type UnwrappedNara,
-} from "../devices/wrapped-souls.ts";
-import { ImportSoul } from "./backup.tsx";
+} from "../devices/sign-in-link.ts";
+import { FriendsStayWarning, NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
+import { ImportSoul } from "./replace-nara.tsx";
 
 interface SignInProps {
   /** The nara is probably in another browser of this device, which cannot scan its own screen. */
@@ -195,3 +197,71 @@ export const SignInSheet = () => {
     </Dialog>
   );
 };
+
+interface ConfirmNaraProps {
+  readonly nara: UnwrappedNara;
+  /** It is the guest of a website. */
+  readonly isKeptGuest: boolean;
+  readonly onDone: () => void;
+  readonly onCancel: () => void;
+}
+
+/** Shows the nara that was found, and asks before using it. Any website can open a link to a nara of its own. */
+export const ConfirmNara = ({ nara, isKeptGuest, onDone, onCancel }: ConfirmNaraProps) => {
+  const { client, flags } = usePage();
+  const texts = useTexts("devices");
+  const question = isKeptGuest ? texts.kept : texts.found;
+  const answer = createAnswer();
+  /** Undefined if nothing is replaced, or only a newborn without user data. */
+  const replacedName = (): string | undefined => {
+    const host = client.host();
+    if (nara.same) return undefined;
+    if (host.status !== "running") return "name" in host ? host.name : undefined;
+    return isEmptyNewborn(client.view) ? undefined : client.view.me.name;
+  };
+
+  const accept = async (): Promise<void> => {
+    const { soul, name } = nara;
+    const command = isKeptGuest ? "import-soul" : "sign-in";
+    flags.set("birth-shown", true);
+    flags.set("name-asked", !isKeptGuest);
+    if (!(await answer.waitFor(client.ask(command, { soul, name }))).ok) return;
+    if (isKeptGuest) letServerRemember(name);
+    onDone();
+  };
+
+  return (
+    <section class="found" aria-label={texts.found.title}>
+      <Creature looks={nara} />
+      <p role="status">{question.ready(nara.name)}</p>
+      <Show when={replacedName()}>
+        {(name) => (
+          <>
+            <p class="notice">{texts.found.replaces(name())}</p>
+            <FriendsStayWarning />
+          </>
+        )}
+      </Show>
+      <NoteLossWarning />
+      <p class="buttons">
+        <GuardedButton isBusy={answer.busy()} onClick={() => void accept()}>
+          {question.accept(nara.name)}
+        </GuardedButton>
+        <button type="button" onClick={onCancel}>
+          {texts.found.cancel}
+        </button>
+      </p>
+      <Answer answer={answer} />
+    </section>
+  );
+};
+
+/**
+ * The server remembers a nara across restarts only if somebody has asked about it. The website needs this:
+ * it may ask weeks later whether its guest has moved (village/village.tsx).
+ */
+function letServerRemember(name: string): void {
+  const stop = followNews(addressOfFrame(name), (nara) => {
+    if (nara !== null && nara.aura.primary !== "") stop();
+  });
+}

@@ -1,17 +1,19 @@
-/** Removes the nara from this device. It syncs first, and warns about what could not be recovered. */
-import { createResource, Show } from "solid-js";
+/** Removes the nara: from this device, or everywhere. */
+import { createResource, createSignal, Show } from "solid-js";
 import type { Outcome } from "../../../nara/base/outcome.ts";
+import { shortName } from "../../../shared/short-name.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
+import { Toggle } from "../../components/controls.tsx";
 import { ShownCode } from "../devices/codes.tsx";
 import { canSync } from "../devices/recovery-options.tsx";
 import { linkWithSecret } from "../devices/sign-in-link.ts";
-import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
-import { fetchReplacedNaras } from "./fetch-replaced-naras.ts";
-import { saveBackup } from "./save-backup.ts";
+import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
+import { fetchReplacedNaras, saveBackup } from "./backups.ts";
 
 type Risk = "none" | "onlyCopy" | "unsynced" | "onlyLink" | "noWayBack" | "unknown";
 
+/** Removes the nara from this device. It syncs first, and warns about what could not be recovered. */
 export const SignOut = () => {
   const page = usePage();
   const { client } = page;
@@ -76,6 +78,42 @@ export const SignOut = () => {
           </button>
         </p>
       </Show>
+      <Answer answer={answer} />
+    </>
+  );
+};
+
+/** "Delete my nara": says what will be lost, and erases the nara once the user has confirmed that. */
+export const DeleteNara = () => {
+  const { client } = usePage();
+  const { erase: texts, signOut } = useTexts("devices");
+  const answer = createAnswer();
+  const replaced = fetchReplacedNaras(client);
+  const [isConfirmed, setConfirmed] = createSignal(false);
+  const name = (): string => client.view.preferences.nickname || shortName(client.view.me.name);
+  const hasServerCopy = (): boolean => client.view.friends.postOffice !== "none";
+  return (
+    <>
+      <p>
+        {texts[hasServerCopy() ? "everywhere" : "onlyHere"](name())} {texts.others}
+      </p>
+      <Show when={replaced()?.length}>
+        <p class="help">{signOut.alsoReplaced}</p>
+      </Show>
+      <Show when={hasServerCopy()}>
+        <p class="notice">{texts.final}</p>
+      </Show>
+      <Toggle label={texts.confirm} isOn={isConfirmed()} onChange={setConfirmed} />
+      <p class="buttons">
+        <button
+          type="button"
+          class="danger"
+          disabled={!isConfirmed() || answer.busy()}
+          onClick={() => void answer.waitFor(client.ask("erase", {}), texts.deleting)}
+        >
+          {texts.button(name())}
+        </button>
+      </p>
       <Answer answer={answer} />
     </>
   );

@@ -2,7 +2,7 @@
 import { createSignal, Show } from "solid-js";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
-import { saveBackup } from "./save-backup.ts";
+import { saveBackup } from "./backups.ts";
 
 export const StorageNotice = () => {
   const page = usePage();

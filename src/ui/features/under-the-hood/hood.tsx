@@ -1,16 +1,25 @@
 /** The inspector: all that a nara knows, and its technical settings. Everyday views need none of it. */
 import { useSearchParams } from "@solidjs/router";
-import type { Component } from "solid-js";
+import { type Component, createSignal, For, Show } from "solid-js";
 import { Dynamic } from "solid-js/web";
+import { transportChoices } from "../../../worker/protocol.ts";
+import { offlineText } from "../../base/connection-status.ts";
 import { type HoodTab, nameSearch, useViews } from "../../base/navigation.tsx";
-import { useTexts } from "../../base/page-context.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
+import { Answer } from "../../components/answer.tsx";
+import {
+  createSettingChanges,
+  Segments,
+  Select,
+  TextField,
+  Toggle,
+} from "../../components/controls.tsx";
 import { Dialog } from "../../components/dialog.tsx";
-import { Segments } from "../../components/segments.tsx";
-import { Connection } from "./connection.tsx";
-import { EventList } from "./event-list.tsx";
+import { recoveryText, webApiUrl } from "./descriptions.ts";
+import { EventList } from "./events.tsx";
 import { Memory } from "./memory.tsx";
-import { NeighbourTable, OneNara } from "./naras.tsx";
-import { NeighbourMap } from "./neighbour-map.tsx";
+import { NeighbourMap, NeighbourTable, OneNara } from "./naras.tsx";
+import { DropTable, Fact, Section } from "./parts.tsx";
 
 /** `name` is the nara that the address names; "" for none. It can be any text. */
 const tabs: Readonly<Record<HoodTab, Component<{ readonly name: string }>>> = {
@@ -18,7 +27,7 @@ const tabs: Readonly<Record<HoodTab, Component<{ readonly name: string }>>> = {
   events: EventList,
   table: NeighbourTable,
   map: NeighbourMap,
-  connection: Connection,
+  connection: () => <Connection />,
   memory: Memory,
 };
 
@@ -41,5 +50,135 @@ export const Hood = (props: { readonly tab: string }) => {
       />
       <Dynamic component={tabs[tab()]} name={name()} />
     </Dialog>
+  );
+};
+
+/** How the nara is connected, what it tells others, and which messages it has rejected. */
+export const Connection = () => {
+  const { client } = usePage();
+  const texts = useTexts("drops");
+  return (
+    <>
+      <Plaza />
+      <Mesh />
+      <Privacy />
+      <Section title={texts.title} help={texts.introduction}>
+        <Show when={client.view.drops.length > 0} fallback={<p>{texts.none}</p>}>
+          <DropTable drops={client.view.drops} />
+        </Show>
+      </Section>
+    </>
+  );
+};
+
+/** A nara forgets its memories on another plaza, so this setting waits for a button. */
+const Plaza = () => {
+  const { client, now, catalogue } = usePage();
+  const { plaza: texts, common, notices } = catalogue;
+  const { answer, change } = createSettingChanges();
+  const [url, setUrl] = createSignal(client.settings().plazaUrl);
+  const state = (): string => {
+    const { plaza } = client.view;
+    if (plaza.state === "open") return texts.connectedFor(common.duration(now() - plaza.sinceMs));
+    if (plaza.state === "connecting") return texts.connecting;
+    return `${texts.notConnected(plaza.reason)} ${offlineText(notices, now(), plaza)}`;
+  };
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    void change({ setting: "plazaUrl", value: url() });
+  };
+  return (
+    <Section title={texts.title} help={texts.introduction}>
+      <p data-plaza={client.view.plaza.state}>
+        <code translate="no">{client.view.plaza.address}</code> · {state()}
+      </p>
+      <Show when={client.view.mesh.village > 1}>
+        <p>{texts.village(client.view.mesh.village)}</p>
+      </Show>
+      <form onSubmit={submit}>
+        <TextField label={texts.another} hint={texts.addressHint} value={url()} onInput={setUrl}>
+          <button type="submit">{texts.connect}</button>
+        </TextField>
+        <Show when={url().trim() !== client.settings().plazaUrl}>
+          <p>{texts.warning}</p>
+        </Show>
+        <Answer answer={answer} />
+      </form>
+    </Section>
+  );
+};
+
+const Mesh = () => {
+  const { client, now, catalogue } = usePage();
+  const { mesh: texts, common, recovery } = catalogue;
+  const { answer, change } = createSettingChanges();
+  const { mesh } = client.view;
+  const last = (atMs: number) => atMs > 0 && <small>{common.timeAgo(now(), atMs)}</small>;
+  return (
+    <Section title={texts.title} help={texts.introduction}>
+      <dl class="facts">
+        <Fact name={texts.address}>
+          <code translate="no">{mesh.address || "–"}</code> <small>{mesh.trouble}</small>
+        </Fact>
+        <Fact name={texts.peers}>{common.count(mesh.peers)}</Fact>
+        <Fact name={texts.zinesSent}>
+          <span data-zines-sent={mesh.zines.sent}>{common.count(mesh.zines.sent)}</span>
+          {last(mesh.zines.lastSentAtMs)}
+        </Fact>
+        <Fact name={texts.zinesReceived}>
+          <span data-zines-received={mesh.zines.received}>{common.count(mesh.zines.received)}</span>
+          {last(mesh.zines.lastReceivedAtMs)}
+        </Fact>
+      </dl>
+      <p>
+        {recoveryText(recovery, mesh)}{" "}
+        {mesh.missing.map((ability) => texts.missing[ability]).join(" ")}
+      </p>
+      <div class="group">
+        <Select
+          label={texts.transport}
+          values={transportChoices}
+          labelOf={(choice) => texts.transports[choice]}
+          chosen={client.settings().transport}
+          onChoose={(value) => change({ setting: "transport", value })}
+        />
+      </div>
+      <Answer answer={answer} />
+    </Section>
+  );
+};
+
+const Privacy = () => {
+  const { client } = usePage();
+  const texts = useTexts("privacy");
+  const { answer, change, setPreferences } = createSettingChanges();
+  const { mesh } = client.view;
+  return (
+    <Section title={texts.title}>
+      <div class="group">
+        <For each={["readOnly", "stealth"] as const}>
+          {(manner) => (
+            <Toggle
+              {...texts[manner]}
+              isOn={client.view.preferences[manner]}
+              onChange={(isOn) => setPreferences({ [manner]: isOn })}
+            />
+          )}
+        </For>
+        <Toggle
+          {...texts.webApi}
+          isOn={client.settings().publicWebApi}
+          onChange={(value) => change({ setting: "publicWebApi", value })}
+        />
+      </div>
+      <Show when={mesh.isWebApiOn}>
+        <p class="web-api">
+          {mesh.address
+            ? texts.openAt(<code translate="no">{webApiUrl(mesh.address)}</code>)
+            : texts.notOpenYet}
+        </p>
+      </Show>
+      <Answer answer={answer} />
+    </Section>
   );
 };

@@ -7,13 +7,12 @@ import {
   maxMemoryEvents,
   minMemoryEvents,
 } from "../../../worker/protocol.ts";
+import { downloadFile } from "../../base/downloads.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
-import { Bar } from "../../components/bar.tsx";
-import { downloadFile } from "../../components/download-file.ts";
-import { createSettingChanges, Select } from "../../components/fields.tsx";
-import { importRefusals } from "./import-refusals.ts";
+import { Bar, createSettingChanges, Select } from "../../components/controls.tsx";
+import { importRefusals } from "./descriptions.ts";
 import { DropTable, Section, Table } from "./parts.tsx";
 
 export const Memory = () => {

@@ -1,22 +1,21 @@
 /** All that my nara knows about one nara, which may be itself; and all neighbours as a table. */
 
-import { createMemo, createSignal, For, Show } from "solid-js";
+import { createMemo, createSignal, For, Index, Show } from "solid-js";
 import { buzzLevel } from "../../../locales/formats.ts";
-import type { Barrio, MeView, NeighbourView } from "../../../nara/view/view.ts";
+import type { Barrio, DistanceView, MeView, NeighbourView } from "../../../nara/view/view.ts";
+import { askNara } from "../../base/ask-nara.ts";
+import { shownOnline } from "../../base/connection-status.ts";
 import { HoodLink, nameSearch, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
-import { Bar } from "../../components/bar.tsx";
-import { CopyButton } from "../../components/copy-button.tsx";
-import { Face } from "../../components/creature/creature.tsx";
-import { Select } from "../../components/fields.tsx";
+import { Bar, Select } from "../../components/controls.tsx";
+import { Face } from "../../components/creature.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
-import { shownOnline } from "../../components/shown-online.ts";
-import { legendOf, shownFlair } from "./badges.ts";
-import { Beliefs } from "./beliefs.tsx";
-import { Checkpoints } from "./checkpoints.tsx";
-import { Fact, Section, Table } from "./parts.tsx";
-import { Uptime } from "./uptime.tsx";
+import { CopyButton } from "../../components/share.tsx";
+import { Beliefs, Checkpoints } from "./beliefs.tsx";
+import { arrowsAlong, circlesMs, mapPlaces, middle, radiusOf } from "./map-places.ts";
+import { type AwakeDay, awakeDays, legendOf, shownFlair } from "./opinions.ts";
+import { Fact, Section, Table, Trouble } from "./parts.tsx";
 
 /** @param props.name "" for my own nara. Events can also tell of a nara that is no neighbour. */
 export const OneNara = (props: { readonly name: string }) => {
@@ -177,5 +176,117 @@ export const NeighbourTable = () => {
         ]}
       />
     </Show>
+  );
+};
+
+const pollIntervalMs = 15_000;
+
+/** One bar for each of the last days, which shows when a nara was online. */
+export const Uptime = (props: { readonly name: string }) => {
+  const { now } = usePage();
+  const texts = useTexts("hood");
+  const life = askNara("life", () => ({ name: props.name }), { everyMs: pollIntervalMs }).value;
+  const days = () => awakeDays(life()?.online ?? [], now());
+  return (
+    <Show when={days().length > 0}>
+      <Section title={texts.uptime}>
+        <ul class="awake">
+          <Index each={days()}>{(day) => <Day day={day()} />}</Index>
+        </ul>
+      </Section>
+    </Show>
+  );
+};
+
+const Day = (props: { readonly day: AwakeDay }) => {
+  const { age } = useTexts("common");
+  const { weekday } = useTexts("dates");
+  return (
+    <li>
+      <span>{weekday(props.day.startMs)}</span>
+      <svg aria-hidden="true">
+        <Index each={props.day.spans}>
+          {(span) => (
+            <rect
+              x={`${100 * span().from}%`}
+              width={`${100 * Math.max(0.006, span().to - span().from)}%`}
+              height="100%"
+            />
+          )}
+        </Index>
+      </svg>
+      <span class="soft">{age(props.day.awakeMs)}</span>
+    </li>
+  );
+};
+
+/** More would cover each other. The table below the map has all. */
+const maxNaras = 12;
+
+/** A map by round-trip time, with my nara in the middle, and the way of the last postcard. */
+export const NeighbourMap = () => {
+  const { me, postcards } = usePage().client.view;
+  const texts = useTexts("map");
+  const distances = askNara("distances", () => ({}), { everyMs: 5000, key: "name" });
+  const all = () => distances.value() ?? [];
+  const places = createMemo(
+    () => new Map([[me.name, middle], ...mapPlaces(all().slice(0, maxNaras))]),
+  );
+  /** The places of the last postcard's carriers. Those that are not on the map are left out. */
+  const way = () =>
+    [me.name, ...(postcards.home[0]?.hops.map(({ nara }) => nara) ?? [])].flatMap(
+      (name) => places().get(name) ?? [],
+    );
+  const roundTrip = ({ isEstimated, rttMs }: DistanceView): string =>
+    `${isEstimated ? "≈ " : ""}${rttMs < 10 ? Math.max(0.1, rttMs).toFixed(1) : Math.round(rttMs)} ms`;
+  return (
+    <>
+      <Trouble why={distances.trouble()} />
+      <Show when={all().length > 0} fallback={<p class="empty">{texts.measuring}</p>}>
+        <div class="neighbour-map" aria-hidden="true">
+          <svg viewBox="0 0 100 100" aria-hidden="true">
+            {circlesMs.map((ms) => (
+              <>
+                <circle cx="50" cy="50" r={radiusOf(ms)} />
+                <text x="50" y={49.2 - radiusOf(ms)}>{`${ms} ms`}</text>
+              </>
+            ))}
+            <polyline points={String(way().flatMap(({ x, y }) => [x, y]))} />
+            <For each={arrowsAlong(way())}>
+              {({ x, y, degrees }) => (
+                <path
+                  d="M1.8 0-1.6 1.6-.8 0-1.6-1.6Z"
+                  transform={`translate(${x} ${y}) rotate(${degrees})`}
+                />
+              )}
+            </For>
+          </svg>
+          <For each={[...places().keys()]}>
+            {(name) => (
+              <span
+                title={name}
+                style={{ "--x": places().get(name)?.x, "--y": places().get(name)?.y }}
+              >
+                <Face name={name} size={name === me.name ? 72 : 40} />
+                <small>
+                  <NaraName name={name} />
+                </small>
+              </span>
+            )}
+          </For>
+        </div>
+        <p class="help">
+          {texts.help} {way().length > 1 && texts.arrows}
+        </p>
+        <Table
+          label={texts.list}
+          items={all()}
+          columns={[
+            [texts.neighbour, ({ name }) => <Named name={name} />],
+            [texts.roundTrip, roundTrip],
+          ]}
+        />
+      </Show>
+    </>
   );
 };

@@ -4,9 +4,9 @@ import { createUniqueId, For, type JSX, Show } from "solid-js";
 import type { DropCount, TimelineEntry } from "../../../nara/view/view.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { withJoke } from "../../base/spoken-lines.ts";
 import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";
-import { withJoke } from "../../components/with-joke.ts";
 import "./hood.css";
 
 interface SectionProps {

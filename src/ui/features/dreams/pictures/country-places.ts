@@ -5,6 +5,7 @@ import {
   box,
   cream,
   cycle,
+  type DrawPlace,
   disc,
   faded,
   gold,
@@ -41,7 +42,6 @@ import {
   tree,
   waves,
 } from "./props.ts";
-import type { DrawPlace } from "./stage.ts";
 
 export const snailRace: DrawPlace = (stage) => {
   const eye = (x: number, y: number): Markup => [

@@ -6,11 +6,20 @@
 import type { Place } from "../../../../nara/services/dreams/places.ts";
 import { desertDoor, mountain, snailRace, tandem } from "./country-places.ts";
 import { library, pancakeBed, snowGlobe, upsideDownHouse } from "./indoor-places.ts";
-import { box, element, pictureHeight, pictureWidth, white } from "./kit.ts";
+import {
+  box,
+  createStage,
+  type DrawPlace,
+  type DreamCast,
+  type DreamOptions,
+  element,
+  pictureHeight,
+  pictureWidth,
+  white,
+} from "./kit.ts";
 import { lighthouse, moonFishing, mushroomForest, nightTrain } from "./night-places.ts";
 import { cakeSummit, giantHands, giftBox, mothBall } from "./party-places.ts";
 import { balloon, cloudBath, paperPlane, sockRain } from "./sky-places.ts";
-import { createStage, type DrawPlace, type DreamCast, type DreamOptions } from "./stage.ts";
 import { frogPond, teaSea, underseaPost, whale } from "./water-places.ts";
 
 const pictures: Readonly<Record<Place, DrawPlace>> = {

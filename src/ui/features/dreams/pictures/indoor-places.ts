@@ -5,6 +5,7 @@ import {
   box,
   cream,
   cycle,
+  type DrawPlace,
   disc,
   faded,
   gold,
@@ -39,7 +40,6 @@ import {
   starlight,
   tree,
 } from "./props.ts";
-import type { DrawPlace } from "./stage.ts";
 
 export const pancakeBed: DrawPlace = (stage) => {
   const friedEggSun = [

@@ -5,6 +5,7 @@ import {
   box,
   cream,
   cycle,
+  type DrawPlace,
   disc,
   faded,
   gold,
@@ -40,7 +41,6 @@ import {
   starlight,
   tent,
 } from "./props.ts";
-import type { DrawPlace } from "./stage.ts";
 
 const steel = "#e4e8f4";
 

@@ -5,6 +5,7 @@ import {
   box,
   cream,
   cycle,
+  type DrawPlace,
   disc,
   faded,
   gold,
@@ -38,7 +39,6 @@ import {
   sparkle,
   tree,
 } from "./props.ts";
-import type { DrawPlace } from "./stage.ts";
 
 export const balloon: DrawPlace = (stage) => {
   const seeds = [5, 6, 5, 3].map((count, row) =>

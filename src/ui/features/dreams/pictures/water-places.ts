@@ -5,6 +5,7 @@ import {
   box,
   cream,
   cycle,
+  type DrawPlace,
   disc,
   faded,
   gold,
@@ -39,7 +40,6 @@ import {
   starfield,
   waves,
 } from "./props.ts";
-import type { DrawPlace } from "./stage.ts";
 
 export const teaSea: DrawPlace = (stage) => {
   const lemonSun = at(

@@ -1,21 +1,19 @@
 /** The album: dreams, presents, postcards and other keepsakes, with empty slots that give hints. */
 
-import { createEffect, createMemo, createSignal, type JSX, on, Show } from "solid-js";
-import { type Souvenir, useAlbum } from "../../../base/album.ts";
+import { createEffect, createMemo, createSignal, For, type JSX, on, Show } from "solid-js";
+import { isPlace, placeNames, places } from "../../../../nara/services/dreams/places.ts";
+import { askNara } from "../../../base/ask-nara.ts";
+import { shareImage } from "../../../base/downloads.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Dialog } from "../../../components/dialog.tsx";
-import { shareImage } from "../../../components/download-file.ts";
 import { PlainNamesIn } from "../../../components/nara-name.tsx";
 import { Part, Rows } from "../../../components/part.tsx";
+import type { DreamViews } from "../../dreams/dream-views.tsx";
 import { WithDreamViews } from "../../dreams/load-dreams.tsx";
 import { PresentsSection } from "../../residents/residents.tsx";
-import { postcardOf } from "../souvenir.ts";
-import { type DrawingStyle, drawSouvenir } from "./draw-souvenir.ts";
-import { DreamsSection } from "./dreams-section.tsx";
-import { keepSouvenirs } from "./keep-souvenirs.ts";
-import { AlbumSection, EmptySlot, Slot } from "./slot.tsx";
-import { type CardWords, wordsOf } from "./souvenir-words.ts";
+import { keepSouvenirs, postcardOf, type Souvenir, useAlbum } from "../souvenir.ts";
+import { type CardWords, type DrawingStyle, drawSouvenir, wordsOf } from "./draw-souvenir.ts";
 import "./album.css";
 
 const perPage = 11;
@@ -145,3 +143,97 @@ const currentStyle = (): DrawingStyle => {
     font: page.getPropertyValue("--story"),
   };
 };
+
+const maxEmptySlots = 9;
+
+/** The places that were dreamed of, in the order of their discovery, followed by hints about some others. */
+export const DreamsSection = ({ views }: { readonly views: DreamViews }) => {
+  const { client, catalogue } = usePage();
+  const { texts, DreamImage, DreamPrint } = views;
+  const { value: dreams } = askNara("listDreams", (): [] => [], {
+    again: () => [client.view.me.id, client.view.dreams.count],
+  });
+  const found = createMemo(() => [...new Set(dreams()?.map(({ place }) => place))].filter(isPlace));
+  const newestAt = (place: string) =>
+    (dreams() ?? []).filter((dream) => dream.place === place).reverse();
+
+  return (
+    <AlbumSection
+      title={texts.labels.dreams}
+      count={catalogue.album.collected(client.view.dreams.placeCount, placeNames.length)}
+    >
+      <ul class="slots">
+        <For each={found()}>
+          {(place) => (
+            <Slot
+              title={texts.places[place].title}
+              thumbnail={
+                <Show when={newestAt(place)[0]}>{(dream) => <DreamImage picture={dream()} />}</Show>
+              }
+            >
+              <For each={newestAt(place)}>{(dream) => <DreamPrint dream={dream} />}</For>
+            </Slot>
+          )}
+        </For>
+        <For each={placeNames.filter((place) => !found().includes(place)).slice(0, maxEmptySlots)}>
+          {(place) => (
+            <EmptySlot>
+              <Show
+                when={places[place]}
+                fallback={
+                  <span role="img" aria-label={texts.labels.undiscovered}>
+                    ?
+                  </span>
+                }
+              >
+                {(occasion) => texts.hints[occasion()]}
+              </Show>
+            </EmptySlot>
+          )}
+        </For>
+      </ul>
+    </AlbumSection>
+  );
+};
+
+export const AlbumSection = (props: {
+  readonly title: string;
+  readonly count: string;
+  readonly children: JSX.Element;
+}) => (
+  <section class="album-section">
+    <h3>
+      {props.title} <small>{props.count}</small>
+    </h3>
+    {props.children}
+  </section>
+);
+
+/** A thumbnail that expands to a whole row. Its children are rendered only while it is open. */
+export const Slot = (props: {
+  readonly title: JSX.Element;
+  readonly thumbnail: JSX.Element;
+  readonly children: JSX.Element;
+}) => {
+  const [isOpen, setOpen] = createSignal(false);
+  const onToggle = ({ currentTarget }: { currentTarget: HTMLDetailsElement }): void => {
+    setOpen(currentTarget.open);
+    if (currentTarget.open) currentTarget.scrollIntoView({ block: "nearest" });
+  };
+  return (
+    <li class="slot">
+      <details name="album" onToggle={onToggle}>
+        <summary>
+          <Show when={isOpen()} fallback={props.thumbnail}>
+            {props.title}
+          </Show>
+        </summary>
+        <Show when={isOpen()}>{props.children}</Show>
+      </details>
+    </li>
+  );
+};
+
+export const EmptySlot = (props: { readonly children: JSX.Element }) => (
+  <li class="slot empty-slot">{props.children}</li>
+);

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { loadCatalogue } from "../../../../locales/catalogue.ts";
 import type { Activity } from "../../../base/activity.ts";
-import type { Souvenir } from "../../../base/album.ts";
 import { samplePostcard } from "../../../testing/sample-postcard.ts";
 import { sampleChain, sampleView } from "../../../testing/sample-view.ts";
 import {
@@ -9,10 +8,11 @@ import {
   gameSouvenir,
   postcardOf,
   postcardSouvenir,
+  type Souvenir,
   souvenirsIn,
   souvenirsOf,
 } from "../souvenir.ts";
-import { wordsOf } from "./souvenir-words.ts";
+import { wordsOf } from "./draw-souvenir.ts";
 
 const english = await loadCatalogue("en");
 const spanish = await loadCatalogue("es");

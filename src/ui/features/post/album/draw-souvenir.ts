@@ -3,13 +3,14 @@
  * part. The album shows this picture, and the person can share it.
  */
 
+import type { Catalogue } from "../../../../locales/catalogue.ts";
 import { charactersOf, rightToLeft } from "../../../../nara/codec/written-text.ts";
 import { creatureSvg } from "../../../../shared/creature/drawing.ts";
 import { type TokenName, type Tokens, tokensFromAura } from "../../../../shared/tokens.ts";
-import type { Souvenir } from "../../../base/album.ts";
-import { wrapLines } from "../../../components/wrap-lines.ts";
-import { postmarkName } from "../journey.ts";
-import type { CardWords } from "./souvenir-words.ts";
+import { wrapLines } from "../../../base/downloads.ts";
+import { gameResult } from "../../game/game-result.ts";
+import { journeySummary, postmarkName } from "../journey.ts";
+import { playedGameOf, postcardOf, type Souvenir, stampAnswerOf } from "../souvenir.ts";
 
 type Context = CanvasRenderingContext2D;
 
@@ -211,4 +212,48 @@ const drawMark = (
     context.restore();
     angle += 2 * half;
   });
+};
+
+export interface CardWords {
+  /** Below the card: "Postcard, 4 stops in 12 s". */
+  readonly title: string;
+  readonly text: string;
+  readonly day: string;
+  shownName(name: string): string;
+}
+
+/** Puts the stored facts of a souvenir into words, in the language of the page and with nicknames. */
+export const wordsOf = (
+  catalogue: Catalogue,
+  souvenir: Souvenir,
+  shownName: CardWords["shownName"],
+): CardWords => {
+  const texts = catalogue.album;
+  const { atMs, text, nara, marks, figures } = souvenir;
+  const words = (title: string, text: string): CardWords => ({
+    title,
+    text,
+    day: catalogue.dates.shortDate(atMs),
+    shownName,
+  });
+  if (souvenir.kind === "resident-postcard")
+    return words(texts.postcardFrom(shownName(nara.name)), text);
+  const card = postcardOf(souvenir);
+  if (card) return words(texts.postcardTitle(journeySummary(catalogue.postcards, card)), text);
+  const game = playedGameOf(souvenir);
+  if (game) {
+    const name = shownName(game.name);
+    return words(texts.gameTitle(name), gameResult(catalogue.games, { ...game, name }));
+  }
+  const answer = stampAnswerOf(souvenir);
+  if (answer) {
+    const [from, to] = [shownName(answer.from), shownName(answer.to)];
+    if (answer.from !== nara.name)
+      return words(texts.stampFrom(from), texts.stampReceived(from, answer.stamp));
+    const quote = souvenir.authorKey ? texts.quoteOf(to, text) : texts.anonymousQuote(text);
+    const reply = texts.stampGiven(answer.stamp);
+    return words(texts.stampFor(to), text === "" ? reply : `${quote}\n${reply}`);
+  }
+  const agreed = figures ? texts.certificateText(figures.uptimeS * 1000) : text;
+  return words(texts.certificateTitle(marks.length), agreed);
 };

@@ -3,7 +3,7 @@
  * position of the newest. They count as read when the user opens it, and not before.
  */
 
-import { createMemo, createSignal, Match, Show, Switch } from "solid-js";
+import { createMemo, createSignal, For, Match, Show, Switch } from "solid-js";
 import type {
   ConversationEntry,
   FriendView,
@@ -11,16 +11,17 @@ import type {
   MomentView,
 } from "../../../../nara/view/view.ts";
 import { askNara } from "../../../base/ask-nara.ts";
-import { daysBetween } from "../../../base/calendar-day.ts";
+import { isFriendAwake } from "../../../base/connection-status.ts";
 import { subjectOf, useFriendName } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
+import { daysBetween } from "../../../base/time.ts";
+import { Creature } from "../../../components/creature.tsx";
 import { Rows } from "../../../components/part.tsx";
-import { isFriendAwake } from "../../../components/shown-online.ts";
+import { WithDreamViews } from "../../dreams/load-dreams.tsx";
 import { describeHands } from "../../game/game-result.ts";
-import { FlagLink } from "../../moderation/blocking.tsx";
-import { describeDelivery, isDeliveryError } from "./delivery-status.ts";
-import { Envelope, isTyping, Paper, paperId } from "./paper.tsx";
+import { FlagLink } from "../../moderation/moderation.tsx";
+import { describeDelivery, findLinks, isDeliveryError } from "./letter-display.ts";
 
 const pageSize = 30;
 
@@ -171,3 +172,106 @@ const GameLine = (props: { readonly entry: GameEntry; readonly friend: FriendVie
     </p>
   );
 };
+
+/** The corners of a longer letter would stick out of the conversation. */
+const maxTiltedLength = 200;
+
+/** A letter as it is shown in a conversation: on its paper, or still in its envelope. */
+export const Paper = (props: { readonly letter: MomentView; readonly author: string }) => {
+  const { now } = usePage();
+  const dates = useTexts("dates");
+  return (
+    <div
+      class="letter-paper"
+      classList={{ tilted: props.letter.text.length <= maxTiltedLength }}
+      id={paperId(props.letter)}
+      tabindex="-1"
+      onPointerEnter={({ currentTarget }) => {
+        currentTarget.title = dates.dateAndTime(Math.min(now(), props.letter.atMs));
+      }}
+    >
+      <span class="hidden">{props.author}: </span>
+      <Show when={props.letter.dream}>
+        {(dream) => (
+          <div class="letter-dream">
+            <WithDreamViews>{({ DreamImage }) => <DreamImage picture={dream()} />}</WithDreamViews>
+          </div>
+        )}
+      </Show>
+      <LetterText text={props.letter.text} />
+    </div>
+  );
+};
+
+export const paperId = ({ id }: Pick<MomentView, "id">): string => `letter-${id}`;
+
+/** It is excluded from translation, because a browser that translates sends the text to a server. */
+const LetterText = (props: { readonly text: string }) => (
+  <div class="letter-text" translate="no">
+    <For each={props.text.split(/\n(?:\s*\n)+/)}>
+      {(block) => (
+        <div>
+          <For each={block.split("\n")}>{(paragraph) => <Paragraph text={paragraph} />}</For>
+        </div>
+      )}
+    </For>
+  </div>
+);
+
+const Paragraph = (props: { readonly text: string }) => (
+  <p dir="auto">
+    <For each={findLinks(props.text)}>
+      {({ text, href }) => (
+        <Show when={href} fallback={text}>
+          <a href={href} dir="ltr" target="_blank" rel="noopener noreferrer">
+            {text}
+          </a>
+        </Show>
+      )}
+    </For>
+  </p>
+);
+
+interface EnvelopeProps {
+  readonly friend: FriendView;
+  /** The number of letters inside. */
+  readonly count: number;
+  /** Called when the flap has opened. */
+  readonly onOpen: () => void;
+}
+
+export const Envelope = (props: EnvelopeProps) => {
+  const texts = useTexts("letters");
+  const friendName = useFriendName();
+  const [isOpening, setOpening] = createSignal(false);
+  let flap!: SVGPathElement;
+  const open = async (): Promise<void> => {
+    if (isOpening()) return;
+    setOpening(true);
+    // With reduced motion, there is no animation to wait for.
+    await Promise.allSettled(flap.getAnimations().map(({ finished }) => finished));
+    props.onOpen();
+  };
+  return (
+    <button
+      type="button"
+      class="letter-envelope"
+      classList={{ opening: isOpening() }}
+      // A user who is typing keeps the focus, and with it the phone's keyboard.
+      onMouseDown={(event) => isTyping() && event.preventDefault()}
+      onClick={open}
+    >
+      <svg viewBox="0 0 230 130" preserveAspectRatio="none" aria-hidden="true">
+        <rect x="2" y="2" width="226" height="126" rx="5" />
+        <path ref={flap} d="M6 6L115 64L224 6" />
+      </svg>
+      <span class="letter-seal">
+        <Creature looks={props.friend} />
+      </span>
+      <span class="hidden">{texts.from(friendName(props.friend), props.count)}. </span>
+      <i>{texts.tapToOpen(props.count)}</i>
+    </button>
+  );
+};
+
+export const isTyping = (): boolean => document.activeElement instanceof HTMLTextAreaElement;

@@ -1,0 +1,33 @@
+import { expect, test } from "vitest";
+import { notices as texts } from "../../locales/en/home.ts";
+import type { NaraView } from "../../nara/view/view-parts.ts";
+import { sampleView } from "../testing/sample-view.ts";
+import { clockSkewText, offlineText, shownOnline } from "./connection-status.ts";
+
+test("while the nara is cut off, no neighbour is shown as online", () => {
+  const view = sampleView(1, 1e12);
+  const [neighbour] = view.neighbours;
+  expect(shownOnline(neighbour!, view)).toBe("ONLINE");
+  const cutOff: NaraView = {
+    ...view,
+    plaza: { state: "connecting", address: "ws://localhost", attempt: 2 },
+    mesh: { ...view.mesh, trouble: "the relay does not answer" },
+  };
+  expect(shownOnline(neighbour!, cutOff)).toBe("UNKNOWN");
+});
+
+test("the text about a lost connection says since when, and when the next try is", () => {
+  const plaza = { sinceMs: 1_000_000, nextTryAtMs: 1_100_000 };
+  expect(offlineText(texts, 1_090_000, plaza)).toBe("Offline for 1 min. Retrying in 10 s.");
+  expect(offlineText(texts, 1_100_000, plaza)).toBe("Offline for 1 min. Retrying now…");
+  expect(offlineText(texts, 1_100_000, { ...plaza, nextTryAtMs: 0 })).toBe(
+    "You can reconnect it in Under the hood.",
+  );
+});
+
+test("only a wrong clock is mentioned", () => {
+  expect(clockSkewText(texts, null)).toBeUndefined();
+  expect(clockSkewText(texts, -900)).toBeUndefined();
+  expect(clockSkewText(texts, 125_000)).toMatch(/2 min fast/);
+  expect(clockSkewText(texts, -125_000)).toMatch(/2 min slow/);
+});

@@ -1,0 +1,72 @@
+import { expect, test } from "vitest";
+import * as english from "../../locales/en/resident-lines.ts";
+import * as englishLines from "../../locales/en/resident-lines.ts";
+import * as englishScene from "../../locales/en/scene.ts";
+import * as spanish from "../../locales/es/resident-lines.ts";
+import * as spanishScene from "../../locales/es/scene.ts";
+import { withTarget } from "../../nara/events/quips.ts";
+import { jokeKeyOfReason } from "../../nara/events/social-reasons.ts";
+import { characters } from "../../nara/identity/characters.ts";
+import { createRecentLines, translatePostcard, withJoke } from "./spoken-lines.ts";
+
+const shownName = (name: string): string => (name === "salty-donut-996" ? "Ana $&" : name);
+
+test.each(characters)("each postcard of %s is translated, and uses the shown name", (character) => {
+  for (const occasion of ["welcome", "welcomeBack", "news"] as const) {
+    const shown = english.postcards[character][occasion].map((template) =>
+      translatePostcard(
+        [english, spanish],
+        character,
+        withTarget(template, "salty-donut-996"),
+        shownName,
+      ),
+    );
+    const expected = spanish.postcards[character][occasion];
+    expect(shown).toEqual(expected.map((template) => withTarget(template, "Ana $&")));
+    expect(shown.every((text) => text.includes("Ana"))).toBe(occasion !== "news");
+  }
+});
+
+test("a postcard from another version of the server stays as it is", () => {
+  expect(translatePostcard([english, spanish], "pim", "soup?", shownName)).toBe("soup?");
+});
+
+const jokeTexts = { ...englishScene.jokes, about: englishLines.jokes };
+const spanishJokes = { ...spanishScene.jokes, about: spanish.jokes };
+
+test("the topic of a tease becomes a joke, and all other details stay as they are", () => {
+  expect(withJoke(jokeTexts, { action: "tease", detail: "soup" })).toBe(jokeTexts.about.soup);
+  expect(withJoke(jokeTexts, { action: "tease", detail: "toString" })).toBe("toString");
+  expect(withJoke(jokeTexts, { action: "journey-pass", detail: "soup" })).toBe("soup");
+});
+
+test("a joke is short enough to be read during its scene", () => {
+  const jokes = [jokeTexts, spanishJokes].flatMap(({ about, plain }) => [
+    ...Object.values(about),
+    ...plain,
+  ]);
+  expect(jokes.filter((joke) => joke.split(" ").length > 12)).toEqual([]);
+});
+
+test("the ids of plain teases lead to all plain jokes, in each language", () => {
+  const ids = Array.from({ length: 400 }, (_, at) =>
+    at.toString(16).padStart(8, "0").padEnd(32, "f"),
+  );
+  for (const jokes of [jokeTexts, spanishJokes]) {
+    const told = ids.map((id) =>
+      withJoke(jokes, { action: "tease", detail: jokeKeyOfReason("random", id) ?? "" }),
+    );
+    expect(new Set(told)).toEqual(new Set(jokes.plain));
+  }
+});
+
+test("each line is said once in half an hour, whichever list it comes from", () => {
+  let nowMs = 7;
+  const { take } = createRecentLines(() => nowMs);
+  const lines = ["hello", "howdy"];
+  expect([take(lines), take(lines)].sort()).toEqual(lines);
+  nowMs += 29 * 60_000;
+  expect([take(lines), take(["howdy"])]).toEqual([undefined, undefined]);
+  nowMs += 60_000;
+  expect(take(["howdy"])).toBe("howdy");
+});

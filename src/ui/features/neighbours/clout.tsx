@@ -1,0 +1,138 @@
+/** A sheet with a ladder: the naras in the order of their clout, and what changed it. */
+import { For, Show } from "solid-js";
+import { withSign } from "../../../locales/formats.ts";
+import type { CloutOpinion, CloutStep } from "../../../nara/view/view.ts";
+import { keepsSocial, remembersPostcards } from "../../../worker/protocol.ts";
+import { askNara } from "../../base/ask-nara.ts";
+import { Link } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
+import { Bar } from "../../components/controls.tsx";
+import { Face } from "../../components/creature.tsx";
+import { Dialog } from "../../components/dialog.tsx";
+import { NamesIn, NaraName, PlainNamesIn, useNames } from "../../components/nara-name.tsx";
+import { Rows } from "../../components/part.tsx";
+import "./neighbours.css";
+
+const maxFans = 3;
+
+export const Clout = () => {
+  const { client } = usePage();
+  const texts = useTexts("clout");
+  const ladder = askNara("clout", () => ({}), {
+    again: () => client.view.clout,
+    everyMs: 10_000,
+    key: "name",
+  });
+  // Until the nara has asked its neighbours, it knows only a part of the events.
+  const shown = () => (client.view.clout?.isCurrent ? ladder.value() : undefined);
+  const hasClout = () => shown()?.steps.some(({ place }) => place > 0);
+  const fans = () =>
+    (shown()?.opinionsOfMe ?? []).filter(({ points }) => points >= 0.1).slice(0, maxFans);
+  const taste = (): string => {
+    const { personality } = client.view.me;
+    const postcards = remembersPostcards(personality) ? "" : texts.ignoresPostcards;
+    return `${postcards} ${keepsSocial(personality, "tease", "random") ? "" : texts.ignoresTeases}`;
+  };
+  const status = (): string => {
+    const { clout } = client.view;
+    if (!clout?.isCurrent) return texts.catchingUp;
+    const rank = clout.place > 0 ? texts.rank(clout.place, clout.naras) : texts.unranked;
+    return ladder.trouble() ?? (hasClout() === false ? texts.nobodyHasClout : rank);
+  };
+  return (
+    <Dialog id="clout" class="clout" title={texts.title}>
+      <p class="story-line" role="status">
+        {status()}
+      </p>
+      <p class="help">{texts.explanation}</p>
+      <Show when={hasClout()}>
+        <ol class="ladder">
+          <Rows each={shown()?.steps}>
+            {(step) => <Step step={step} highest={shown()?.steps[0]?.points ?? 0} />}
+          </Rows>
+        </ol>
+      </Show>
+      <p class="help">
+        {texts.ownTaste} {taste()}
+      </p>
+      <Show when={fans().length > 0}>
+        <h3>{texts.fans}</h3>
+        <ul class="fans">
+          <Rows each={fans()}>{(fan) => <Fan fan={fan} />}</Rows>
+        </ul>
+      </Show>
+    </Dialog>
+  );
+};
+
+/** One nara on the ladder. It opens to show the reasons of my nara. */
+const Step = (props: { readonly step: CloutStep; readonly highest: number }) => {
+  const { client } = usePage();
+  const { shownName } = useNames();
+  const texts = useTexts("clout");
+  /** The points that the listed changes do not explain. */
+  const rest = (): number =>
+    props.step.changes.reduce((sum, { points }) => sum - points, props.step.points);
+  const isMine = (): boolean => props.step.name === client.view.me.name;
+  return (
+    <li class="step" data-mine={isMine() ? "" : undefined}>
+      <span class="step-place">{props.step.place || "–"}</span>
+      <details>
+        <summary>
+          <Face name={props.step.name} size={44} />
+          <span class="step-name">
+            <NaraName name={props.step.name} /> {isMine() && texts.you}
+            <Show when={props.step.points > 0}>
+              <Bar percent={(100 * props.step.points) / props.highest} />
+            </Show>
+          </span>
+          <strong>{withSign(props.step.points).replace("+", "")}</strong>
+        </summary>
+        <ul class="changes">
+          <For each={props.step.changes} fallback={<li class="soft">{texts.noChanges}</li>}>
+            {(change) => (
+              <li>
+                <strong>{withSign(change.points)}</strong>
+                <Link view="event" subject={change.id}>
+                  {" "}
+                  <NamesIn text={change.text} among={change.names} />{" "}
+                  <Show when={change.isMatterOfTaste}>
+                    <span class="soft">{change.points > 0 ? texts.liked : texts.disliked}</span>
+                  </Show>
+                </Link>
+              </li>
+            )}
+          </For>
+          <Show when={withSign(rest()) !== "0"}>
+            <li class="soft">
+              <strong>{withSign(rest())}</strong> {texts.rest}
+            </li>
+          </Show>
+        </ul>
+        <Show when={!isMine()}>
+          <Link view="nara" subject={props.step.name}>
+            <span>
+              <PlainNamesIn text={texts.visit(shownName(props.step.name))} />
+            </span>
+          </Link>
+        </Show>
+      </details>
+    </li>
+  );
+};
+
+/** A neighbour, and the clout that it gives my nara. */
+const Fan = (props: { readonly fan: CloutOpinion }) => {
+  const texts = useTexts("clout");
+  return (
+    <li>
+      <Link view="nara" subject={props.fan.name}>
+        <Face name={props.fan.name} size={56} />
+        <NaraName name={props.fan.name} />
+      </Link>
+      <span class="soft">
+        {withSign(props.fan.points)} {props.fan.isGuess && texts.guess}
+      </span>
+    </li>
+  );
+};

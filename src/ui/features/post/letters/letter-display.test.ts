@@ -1,0 +1,36 @@
+import { expect, test } from "vitest";
+import { letters } from "../../../../locales/en/post.ts";
+import { describeDelivery, findLinks } from "./letter-display.ts";
+
+test.each([
+  ["pending", "open", /^Sending/],
+  ["pending", "unreachable", /^Waiting for a connection/],
+  ["no-mailbox", "none", /you and Ana are both online/],
+  ["sent", "open", /^Sent.*when Ana's back/],
+  ["delivered", "unreachable", /^Delivered$/],
+  ["full", "open", /Ana's mailbox is full/],
+  ["rejected", "open", /Ana isn't accepting your letters/],
+] as const)("a letter is %s while the post office is %s", (state, office, text) => {
+  expect(
+    describeDelivery(letters, state, {
+      friendName: "Ana",
+      isFriendAwake: false,
+      postOffice: office,
+    }),
+  ).toMatch(text);
+});
+
+test.each([
+  ["See https://example.org/a?b=1#c.", ["https://example.org/a?b=1#c"]],
+  ["(http://a.example), or www.b.example!", ["http://a.example/", "https://www.b.example/"]],
+  ["(https://example.org/Nara_(city))", ["https://example.org/Nara_(city)"]],
+  ["见https://example.org/a。好", ["https://example.org/a"]],
+  ["https://example.org/a\u200fb", ["https://example.org/a"]],
+  ["javascript:alert(1) data:text/html,hi file:///etc ftp://example.org", []],
+  ["https://bank.example@evil.example", []],
+  ["https://... awww.nice www...", []],
+])("the links in %j are %j", (text, hrefs) => {
+  const runs = findLinks(text);
+  expect(runs.flatMap(({ href }) => href ?? [])).toEqual(hrefs);
+  expect(runs.map((run) => run.text).join("")).toBe(text);
+});

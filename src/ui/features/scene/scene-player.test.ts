@@ -1,0 +1,62 @@
+import { expect, test } from "vitest";
+import { type NaraView, withDelta } from "../../../nara/view/view-parts.ts";
+import { listActivities } from "../../base/activity.ts";
+import { sampleFriend } from "../../testing/sample-friends.ts";
+import { quietView, type SampleName, sampleNews } from "../../testing/sample-news.ts";
+import { sampleNeighbour } from "../../testing/sample-view.ts";
+import { createNewsReader, createTrendReader, latestNews } from "./scene-player.ts";
+
+const nowMs = 1e12;
+const view = quietView(nowMs);
+const after = (before: NaraView, name: SampleName, atMs = nowMs, isMine = true): NaraView =>
+  withDelta(before, sampleNews(name, before, atMs, isMine));
+
+test("news is read once, and not if it is from before the start of my nara", () => {
+  const read = createNewsReader();
+  read([], nowMs - 1000, nowMs);
+  const teased = after(after(view, "social wave", nowMs - 5000), "social tease");
+  expect(read(listActivities(teased), nowMs - 1000, nowMs)).toMatchObject([{ type: "tease" }]);
+  expect(read(listActivities(teased), nowMs - 1000, nowMs)).toEqual([]);
+});
+
+test.each([
+  ["postcard-home", true, 1],
+  ["checkpoint", true, 1],
+  ["checkpoint", false, 0],
+  ["social tease", true, 0],
+] as const)(
+  "%s (mine: %s) on another page gives %i scenes, for one minute",
+  (name, isMine, count) => {
+    const activities = listActivities(after(view, name, nowMs, isMine));
+    expect(createNewsReader()(activities, 0, nowMs + 59_000)).toHaveLength(count);
+    expect(createNewsReader()(activities, 0, nowMs + 60_000)).toEqual([]);
+  },
+);
+
+test("what a friend sent long ago is played once, unless the user has seen it", () => {
+  const friends = sampleFriend(sampleNeighbour(1, nowMs), [
+    { type: "wave", state: "read" },
+    { type: "letter" },
+  ]);
+  const activities = listActivities({ ...view, friends: { ...view.friends, ...friends } });
+  const read = createNewsReader();
+  expect(read(activities, nowMs, nowMs)).toMatchObject([{ type: "letter", atMs: nowMs }]);
+  expect(read(activities, nowMs, nowMs)).toEqual([]);
+});
+
+test("a neighbour that changes its trend is news, and one that arrives with a trend is not", () => {
+  const read = createTrendReader();
+  const fox = { ...sampleNeighbour(1, nowMs), trend: "hats" };
+  expect(read([fox], nowMs)).toEqual([]);
+  expect(read([{ ...fox, trend: "" }], nowMs)).toMatchObject([{ type: "trend", isJoined: false }]);
+});
+
+test("the latest news of my nara joins what several neighbours did", () => {
+  const latest = (seen: NaraView) => latestNews(listActivities(seen)).map(({ type }) => type);
+  const greeted = [1, 2, 3].reduce((before, at) => after(before, "howdy", nowMs + at * 1000), view);
+  expect(latest(greeted)).toEqual(["howdy", "howdy", "howdy"]);
+  const teased = after(greeted, "social tease", nowMs + 9000);
+  expect(latest(teased)).toEqual(["tease"]);
+  expect(latest(after(teased, "social wave", nowMs + 9500, false))).toEqual(["tease"]);
+  expect(latest(after(teased, "howdy", nowMs + 10_000))).toEqual(["tease"]);
+});

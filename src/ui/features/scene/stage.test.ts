@@ -1,0 +1,56 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { type Bubble, type BubbleRequest, bottomOf, placeBubble } from "./stage.ts";
+
+const between = (min: number, max: number) => fc.integer({ min, max });
+const request: fc.Arbitrary<BubbleRequest> = fc.record({
+  left: between(0, 400),
+  width: between(20, 500),
+  height: between(15, 200),
+  tail: between(5, 30),
+  top: between(0, 300),
+  speakerTop: between(0, 500),
+  startMs: between(0, 3000),
+  endMs: between(3001, 6000),
+});
+
+const overlap = (a: Bubble, b: Bubble): boolean =>
+  a.left < b.left + b.width &&
+  b.left < a.left + a.width &&
+  a.top < bottomOf(b) &&
+  b.top < bottomOf(a);
+
+test("bubbles and their tails never overlap, whatever their sizes and the size of the stage", () => {
+  fc.assert(
+    fc.property(fc.array(request), between(60, 600), (requests, stageHeight) => {
+      const placed: Bubble[] = [];
+      for (const wanted of requests) {
+        const bubble = placeBubble(wanted, placed, stageHeight);
+        if (bubble === undefined) continue;
+        expect(placed.filter((other) => overlap(bubble, other))).toEqual([]);
+        placed.push(bubble);
+      }
+    }),
+  );
+});
+
+const first = {
+  left: 0,
+  width: 100,
+  height: 30,
+  tail: 10,
+  top: 100,
+  speakerTop: 140,
+  startMs: 0,
+  endMs: 1000,
+};
+
+test("a bubble makes way for one that is shown at the same time, but not for an earlier one", () => {
+  expect(placeBubble({ ...first, top: 90 }, [first], 300)?.top).toBe(57);
+  expect(placeBubble({ ...first, startMs: 1000, endMs: 2000 }, [first], 300)?.top).toBe(100);
+});
+
+test("a bubble without room is left out", () => {
+  const tall = { ...first, top: 0, height: 80 };
+  expect(placeBubble(tall, [tall], 120)).toBeUndefined();
+});

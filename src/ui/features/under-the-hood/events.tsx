@@ -1,0 +1,321 @@
+/** The list of remembered events, and the sheet about one of them. */
+import {
+  createEffect,
+  createMemo,
+  createSignal,
+  For,
+  type JSX,
+  on,
+  onCleanup,
+  onMount,
+  Show,
+  untrack,
+} from "solid-js";
+import type { EventView } from "../../../nara/view/view.ts";
+import { askNara } from "../../base/ask-nara.ts";
+import { isNotableOwnIdea } from "../../base/names.ts";
+import { Link } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
+import { withJoke } from "../../base/spoken-lines.ts";
+import { Fold } from "../../components/controls.tsx";
+import { Face } from "../../components/creature.tsx";
+import { Dialog } from "../../components/dialog.tsx";
+import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
+import { Part } from "../../components/part.tsx";
+import { Time } from "../../components/time.tsx";
+import { arrivalText, proofText } from "./descriptions.ts";
+import {
+  askWithJokes,
+  createMemorySearch,
+  keptInHistory,
+  possibleRows,
+  visibleRows,
+} from "./event-list-state.ts";
+import { valueText } from "./opinions.ts";
+import { EventRow, Trouble } from "./parts.tsx";
+
+/** The search starts when nothing was typed for this long. */
+const typingPauseMs = 250;
+/** Rows to load below the last visible one. */
+const rowsAhead = 250;
+
+/**
+ * All remembered events, the newest first. They can be filtered by kind, and searched.
+ *
+ * @param props.name the name to search for at first; "" for all events
+ */
+export const EventList = (props: { readonly name: string }) => {
+  const { client, catalogue } = usePage();
+  const { eventList: texts, common, kindNames, jokes } = catalogue;
+  const { memory, neighbours } = client.view;
+  const askForPage = askWithJokes(jokes, (query) => client.ask("recall", query));
+  const [kinds, setKinds] = keptInHistory<readonly string[]>(history, "memoryKinds", []);
+  const [text, setText] = keptInHistory(history, "memoryText", props.name);
+  const [searchedAgain, searchAgain] = createSignal(undefined, { equals: false });
+  let typing: number | undefined;
+  onCleanup(() => clearTimeout(typing));
+
+  const names = createMemo(() => neighbours.map((one) => one.name).sort());
+  const newest = createMemo(() => client.view.timeline.findLast(({ isEvent }) => isEvent)?.id);
+  /** Events that arrive after the search are not added to its results; a button shows them. */
+  const search = createMemo(
+    on([kinds, text, searchedAgain], ([kinds, typed]) => {
+      // A name is found faster than other words. It also finds events whose text does not contain it.
+      const isName = typed === props.name || names().includes(typed);
+      const filter = { kinds, name: isName ? typed : "", words: isName ? "" : typed };
+      return { ...createMemorySearch(askForPage, filter), newest: newest() };
+    }),
+  );
+  const isFiltered = (): boolean => kinds().length > 0 || text() !== "";
+  createEffect(
+    on(
+      () => memory.held,
+      () => search().total() === 0 && !isFiltered() && searchAgain(),
+    ),
+  );
+  const onType = (typed: string): void => {
+    clearTimeout(typing);
+    typing = window.setTimeout(() => setText(typed.trim()), typingPauseMs);
+  };
+  const toggle = (kind: string) =>
+    setKinds(kinds().includes(kind) ? kinds().filter((one) => one !== kind) : [...kinds(), kind]);
+  const status = (): string => {
+    const total = search().total();
+    if (total === undefined) return texts.loading;
+    return isFiltered() ? texts.matching(total, memory.held) : texts.total(total);
+  };
+
+  return (
+    <>
+      <search class="stack">
+        <input
+          type="search"
+          value={untrack(text)}
+          list="memory-names"
+          dir="auto"
+          maxlength="2000"
+          aria-label={texts.search}
+          placeholder={texts.search}
+          autocomplete="off"
+          autocapitalize="off"
+          spellcheck={false}
+          onInput={({ currentTarget }) => onType(currentTarget.value)}
+        />
+        <datalist id="memory-names">
+          <For each={names()}>{(one) => <option value={one} />}</For>
+        </datalist>
+        <fieldset class="kind-filter" aria-label={texts.kinds}>
+          <For each={memory.kinds.map(({ kind }) => kind)}>
+            {(kind, at) => (
+              <button type="button" aria-pressed={kinds().includes(kind)} onClick={[toggle, kind]}>
+                {kindNames[kind]} <data>{common.count(memory.kinds[at()]?.held ?? 0)}</data>
+              </button>
+            )}
+          </For>
+        </fieldset>
+        <p class="help">
+          <span role="status">{search().trouble() ?? status()}</span>{" "}
+          <Show when={newest() !== search().newest || search().trouble()}>
+            <button type="button" class="link" onClick={() => searchAgain()}>
+              {texts.refresh}
+            </button>
+          </Show>
+        </p>
+      </search>
+      <Show when={search().total() !== 0} fallback={<p class="empty">{texts.nothingFound}</p>}>
+        <VirtualList
+          label={texts.list}
+          total={search().total() ?? 0}
+          resetOn={search()}
+          onScrolledTo={(last) => search().loadTo(last + rowsAhead)}
+        >
+          {(index) => (
+            <Show when={search().at(index)} fallback="…">
+              {(entry) => <EventRow entry={entry()} />}
+            </Show>
+          )}
+        </VirtualList>
+      </Show>
+    </>
+  );
+};
+
+/**
+ * A sheet that says what happened. Where the event comes from and what follows from it is folded.
+ *
+ * @param props.id any text, because it comes from the address.
+ */
+export const Event = (props: { readonly id: string }) => {
+  const texts = useTexts("event");
+  // The nara may have learned something.
+  const event = askNara("event", () => ({ id: props.id }), { everyMs: 5000 });
+  return (
+    <Dialog id="event" title={texts.title}>
+      <Trouble why={event.trouble()} />
+      <Show when={event.value() === null}>
+        <p class="empty">{texts.notFound}</p>
+      </Show>
+      <Show when={event.value()}>{(found) => <EventContent event={found()} />}</Show>
+    </Dialog>
+  );
+};
+
+const EventContent = (props: { readonly event: EventView }) => {
+  const { now, catalogue, names } = usePage();
+  const { event: texts, common, dates, jokes, opinions, titles } = catalogue;
+  /** The nara that the event is about, and the one to which that nara did something. */
+  const naras = (): readonly string[] => {
+    const { kind, about, target = "" } = props.event;
+    return [...new Set([about, kind === "social" ? target : ""])].filter((name) => name !== "");
+  };
+  const detail = (): string => {
+    const joke = withJoke(jokes, props.event);
+    return isNotableOwnIdea(props.event, names.kindOf) ? catalogue.diary.ownIdea(joke) : joke;
+  };
+  return (
+    <>
+      <article class="event-story">
+        <p class="buttons">
+          <For each={naras()}>
+            {(name) => (
+              <Link view="nara" subject={name} label={texts.visit(name)}>
+                <Face name={name} size={96} />
+              </Link>
+            )}
+          </For>
+        </p>
+        <h3>
+          <span aria-hidden="true">{props.event.icon}</span>{" "}
+          <NamesIn text={props.event.text} among={naras()} />
+        </h3>
+        <p class="story-line">
+          <bdi>
+            <PlainNamesIn text={detail()} />
+          </bdi>
+        </p>
+        <p class="help">
+          <Time atMs={props.event.atMs}>{dates.dateAndTime(props.event.atMs)}</Time>
+          {props.event.signed || ` · ${texts.notSigned}`}
+        </p>
+      </article>
+      <div class="group">
+        <Fold title={titles.views.hood()}>
+          <p>
+            {proofText(texts, props.event)} {arrivalText(texts, props.event.arrival)}
+          </p>
+          <ul class="rows">
+            <For each={props.event.effects} fallback={<li>{texts.noEffects}</li>}>
+              {(effect) => (
+                <li>
+                  <bdi translate="no">{effect.about}</bdi> · {opinions.beliefs[effect.belief]}:{" "}
+                  <strong>{valueText(opinions, common, effect.belief, effect.value, now())}</strong>
+                </li>
+              )}
+            </For>
+          </ul>
+          <p class="help">{texts.source}</p>
+          <pre>
+            <code translate="no">{props.event.source}</code>
+          </pre>
+        </Fold>
+      </div>
+    </>
+  );
+};
+
+interface VirtualListProps {
+  readonly label: string;
+  readonly total: number;
+  /** When this value changes, the list scrolls back to the top. */
+  readonly resetOn: unknown;
+  /** Called with the index of the last visible row. */
+  readonly onScrolledTo: (last: number) => void;
+  readonly children: (index: number) => JSX.Element;
+}
+
+/**
+ * A list of any length that renders only the visible rows. All rows have the height `--row` (hood.css), so the
+ * position of each row is known without measuring it.
+ */
+export const VirtualList = (props: VirtualListProps) => {
+  const texts = useTexts("eventList");
+  let scroller!: HTMLElement;
+  let sampleRow!: HTMLDivElement;
+  const [topPx, setTopPx] = createSignal(0);
+  const [heightPx, setHeightPx] = createSignal(0);
+  const [rowPx, setRowPx] = createSignal(0);
+  const [focused, setFocused] = createSignal(-1);
+
+  onMount(() => {
+    const measure = (): void => {
+      setHeightPx(scroller.clientHeight);
+      setRowPx(sampleRow.getBoundingClientRect().height);
+    };
+    const observer = new ResizeObserver(measure);
+    observer.observe(scroller);
+    observer.observe(sampleRow);
+    measure();
+    onCleanup(() => observer.disconnect());
+  });
+
+  const rows = createMemo(() =>
+    visibleRows({
+      topPx: topPx(),
+      heightPx: heightPx(),
+      rowPx: rowPx(),
+      total: props.total,
+      focused: focused(),
+    }),
+  );
+  const shown = (): number => possibleRows(props.total, rowPx());
+  createEffect(() => {
+    const last = Math.ceil((topPx() + heightPx()) / Math.max(1, rowPx()));
+    props.onScrolledTo(last);
+  });
+  createEffect(
+    on(
+      () => props.resetOn,
+      () => {
+        scroller.scrollTop = 0;
+        setTopPx(0);
+      },
+      { defer: true },
+    ),
+  );
+
+  const rowOf = (target: EventTarget | null): number => {
+    const row = target instanceof Element ? target.closest<HTMLElement>("[data-row]") : null;
+    return row === null ? -1 : Number(row.dataset.row);
+  };
+
+  return (
+    <section
+      class="virtual-list"
+      aria-label={props.label}
+      tabindex="0"
+      ref={scroller}
+      onScroll={() => setTopPx(scroller.scrollTop)}
+      onFocusIn={({ target }) => setFocused(rowOf(target))}
+      onFocusOut={() => setFocused(-1)}
+    >
+      <div aria-hidden="true" ref={sampleRow} />
+      <ul style={{ height: `${shown() * rowPx()}px` }}>
+        <For each={rows()}>
+          {(index) => (
+            <li
+              data-row={index}
+              aria-posinset={index + 1}
+              aria-setsize={props.total}
+              style={{ transform: `translateY(${index * rowPx()}px)` }}
+            >
+              <Part>{props.children(index)}</Part>
+            </li>
+          )}
+        </For>
+      </ul>
+      <Show when={shown() < props.total}>
+        <p class="soft">{texts.tooLong}</p>
+      </Show>
+    </section>
+  );
+};
