@@ -45,7 +45,7 @@ const naraFilesForPages = [
   "src/nara/identity/characters.ts",
   // Only for the village embed, because it contains the word lists.
   "src/nara/identity/names.ts",
-  "src/nara/view/personal-entries.ts",
+  "src/nara/view/view-parts.ts",
   "src/nara/services/friends/limits.ts",
   "src/nara/services/dreams/places.ts",
 ];

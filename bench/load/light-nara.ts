@@ -3,7 +3,7 @@ import type { ServerConnection } from "../../src/adapters/server-connection.ts";
 import type { KeyPair, Ports } from "../../src/nara/base/ports.ts";
 import { type SyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Identity } from "../../src/nara/identity/identity.ts";
-import { chattiness } from "../../src/nara/neighbours/chattiness.ts";
+import { chattiness } from "../../src/nara/neighbours/buzz.ts";
 import type { Timers } from "../../src/nara/runtime/timers.ts";
 import type { LightNeighbour, LightVillage } from "./light-village.ts";
 

@@ -13,8 +13,7 @@ import {
 } from "../../src/nara/events/sync-event.ts";
 import { auraOf } from "../../src/nara/identity/aura.ts";
 import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
-import { newspaperIntervalS } from "../../src/nara/neighbours/chattiness.ts";
-import { evidenceDelayMs } from "../../src/nara/neighbours/evidence.ts";
+import { newspaperIntervalS } from "../../src/nara/neighbours/buzz.ts";
 import { lifeRecordOf } from "../../src/nara/neighbours/life-record.ts";
 import { type NaraStatus, zeroStatus } from "../../src/nara/neighbours/status.ts";
 import {
@@ -22,13 +21,14 @@ import {
   type PlazaConnection,
   peerTopic,
 } from "../../src/nara/runtime/plaza-connection.ts";
+import { evidenceDelayMs } from "../../src/nara/services/presence/announcer.ts";
 import {
   chooseNeighbours,
   encodeHowdy,
   howdyText,
   howdyTopic,
 } from "../../src/nara/services/presence/howdy.ts";
-import { drawTurn, enoughHowdys } from "../../src/nara/services/presence/howdy-turn.ts";
+import { drawTurn, enoughHowdys } from "../../src/nara/services/presence/howdy-coordinator.ts";
 import {
   encodeNewspaper,
   newspaperFilter,

@@ -7,13 +7,14 @@ import type { Manners } from "./identity/manners.ts";
 import type { MemoryProfile } from "./identity/memory-mode.ts";
 import { createTextCipher } from "./identity/seal.ts";
 import type { Transport } from "./mesh/transport-mode.ts";
+import { trendNote } from "./neighbours/trend.ts";
 import type { Service } from "./runtime/service.ts";
 import {
   type CheckpointSchedule,
   type Checkpoints,
   createCheckpoints,
 } from "./services/checkpoints/checkpoints.ts";
-import { createCoordinates } from "./services/coordinates/coordinates.ts";
+import { createCoordinates } from "./services/coordinates.ts";
 import { createDreams } from "./services/dreams/dreams.ts";
 import { createFriends } from "./services/friends/friends.ts";
 import { createDirectMessages, type DirectMessages } from "./services/gossip/direct.ts";
@@ -29,8 +30,7 @@ import { createPresence, type Presence } from "./services/presence/presence.ts";
 import { listServices } from "./services/service-list.ts";
 import { createSocial, type Social } from "./services/social/social.ts";
 import { createStash, type Stash } from "./services/stash/stash.ts";
-import { trendNote } from "./services/trends/trend-names.ts";
-import { createTrends, type Trends } from "./services/trends/trends.ts";
+import { createTrends, type Trends } from "./services/trends.ts";
 import { createPreferences } from "./services/user-data/preferences.ts";
 import { createRecoveryKeys } from "./services/user-data/recovery-keys.ts";
 import { createSync } from "./services/user-data/sync.ts";

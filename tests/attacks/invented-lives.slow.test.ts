@@ -16,7 +16,7 @@ import {
   toObservation,
 } from "../../src/nara/services/checkpoints/messages.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
+import { chainOf } from "../../src/nara/view/details.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 import { proposalIn } from "./voting-nara.ts";

@@ -8,7 +8,7 @@ import { attestationText } from "../../src/nara/events/checkpoint.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
+import { chainOf } from "../../src/nara/view/details.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 

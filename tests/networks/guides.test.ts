@@ -7,7 +7,7 @@ import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { foldInput } from "../../src/nara/life/lives.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
+import { chainOf } from "../../src/nara/view/details.ts";
 import { lossyPlaza } from "../support/lossy-plaza.ts";
 import { createNetwork, type Network, seedOf } from "../support/network.ts";
 import { expectLife, startWatchedNetwork } from "../support/watched-network.ts";

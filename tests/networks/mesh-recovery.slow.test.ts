@@ -8,7 +8,7 @@ import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { personNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
+import { chainOf } from "../../src/nara/view/details.ts";
 import type { RecoveryView } from "../../src/nara/view/view.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 import { openTab } from "../support/tab.ts";

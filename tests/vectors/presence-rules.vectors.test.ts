@@ -2,7 +2,6 @@
  * Compares the rules of presence that need no message: merging, marking online, booting, rates,
  * votes.
  */
-
 import { expect } from "vitest";
 import { nsOfMs } from "../../src/nara/base/nanoseconds.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
@@ -10,12 +9,10 @@ import { provenOnlineMs } from "../../src/nara/life/fold.ts";
 import { foldInput } from "../../src/nara/life/lives.ts";
 import { pastFromReports } from "../../src/nara/life/past.ts";
 import { missingRestart, missingStart, reportsAbout } from "../../src/nara/life/reports.ts";
-import { buzzOf } from "../../src/nara/neighbours/buzz.ts";
-import { newspaperIntervalS } from "../../src/nara/neighbours/chattiness.ts";
+import { buzzOf, newspaperIntervalS } from "../../src/nara/neighbours/buzz.ts";
 import { encodeStatus } from "../../src/nara/neighbours/status.ts";
-import { isBooting } from "../../src/nara/services/presence/booting.ts";
-import { mergeStatus } from "../../src/nara/services/presence/merge-status.ts";
-import { startTimeConsensus } from "../../src/nara/services/presence/start-time-votes.ts";
+import { isBooting } from "../../src/nara/services/presence/own-state.ts";
+import { mergeStatus, startTimeConsensus } from "../../src/nara/services/presence/message-handlers.ts";
 import { createWatchedLives } from "../../src/nara/testing/watched-lives.ts";
 import { nowS } from "./presence-listening.ts";
 import { type ObservationWire, observed, statusIn, summaryOf } from "./presence-records.ts";

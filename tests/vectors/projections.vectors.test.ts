@@ -24,7 +24,7 @@ import {
 import { createProjections, type Projections } from "../../src/nara/projections/projections.ts";
 import { distanceMs, nearClout } from "../../src/nara/projections/proximity.ts";
 import { trimmedMean, trimmedMeanPositive } from "../../src/nara/projections/trimmed-mean.ts";
-import { startTimeConsensus } from "../../src/nara/services/presence/start-time-votes.ts";
+import { startTimeConsensus } from "../../src/nara/services/presence/message-handlers.ts";
 import type { Personality } from "../../src/nara/view/view.ts";
 import {
   createReferenceLedger,

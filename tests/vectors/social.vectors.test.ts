@@ -14,14 +14,12 @@ import {
 import { foldLife, provenOnlineMs, unknownLife } from "../../src/nara/life/fold.ts";
 import { missingChange, missingRestart, reportsAbout } from "../../src/nara/life/reports.ts";
 import {
+  createTeaseCooldown,
+  isComeback,
   isNiceNumber,
+  leftTrend,
   noticeability,
   noticesNumber,
-} from "../../src/nara/services/social/nice-numbers.ts";
-import { createTeaseCooldown } from "../../src/nara/services/social/tease-cooldown.ts";
-import {
-  isComeback,
-  leftTrend,
   restartsOften,
   saidByAnother,
   teaseReason,

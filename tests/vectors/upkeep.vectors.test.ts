@@ -11,7 +11,7 @@ import {
   startsBelow,
   trendBuzz,
   trendSides,
-} from "../../src/nara/services/trends/chances.ts";
+} from "../../src/nara/services/trends.ts";
 import type { OnlineState } from "../../src/nara/view/view.ts";
 import { checkLongGone } from "./long-gone.ts";
 import { nowS } from "./presence-listening.ts";

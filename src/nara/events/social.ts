@@ -46,7 +46,7 @@ const newsReasons: readonly SocialAction[] = [
 const stillHere = "still-here";
 
 /**
- * Payload of the evidence that a nara is online (neighbours/evidence.ts): a social event by a nara
+ * Payload of the evidence that a nara is online (services/presence/announcer.ts): a social event by a nara
  * about itself. Naras of every personality keep the type `observation` with an unknown reason, and
  * it changes nobody's clout. All naras that receive it see the actor ONLINE
  * (docs/reference/protocol/events-and-ledger.md §5 social filter, §8 online and clout).

@@ -1,7 +1,8 @@
-/** What a nara knows about another one. services/presence/neighbourhood.ts keeps these. */
+/** What a nara knows about another one, and whether it can call it. Presence maintains these records. */
 
 import { browserBadge } from "../identity/flair.ts";
 import type { Life } from "../life/lives.ts";
+import type { Keyring } from "../trust/keyring.ts";
 import type { RoundTrip } from "./life-record.ts";
 import type { NaraStatus } from "./status.ts";
 
@@ -31,3 +32,26 @@ export const isExpectedToStayOnline = (neighbour: Neighbour | undefined): boolea
   neighbour !== undefined &&
   hasToldStatus(neighbour) &&
   !neighbour.status.flair.includes(browserBadge);
+
+/** Reads the neighbours that the presence service knows. */
+export interface Neighbours {
+  neighbours(): readonly Neighbour[];
+  neighbour(name: string): Neighbour | undefined;
+}
+
+/**
+ * What is needed to decide whether a nara can be called. The context of a service has all of it.
+ */
+export interface ReachabilityParts {
+  readonly keyring: Pick<Keyring, "keyOf">;
+  readonly mesh: { readonly peers: { addressesOf(name: string): readonly string[] } };
+}
+
+export const canCall = ({ keyring, mesh }: ReachabilityParts, name: string): boolean =>
+  keyring.keyOf(name) !== undefined && mesh.peers.addressesOf(name).length > 0;
+
+/** Neighbours that are online and can be called, in the order in which they became known. */
+export const reachableNeighbours = (
+  parts: ReachabilityParts,
+  { neighbours }: Pick<Neighbours, "neighbours">,
+) => neighbours().filter((neighbour) => isOnline(neighbour) && canCall(parts, neighbour.name));

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { mergeStatus } from "../services/presence/merge-status.ts";
+import { mergeStatus } from "../services/presence/message-handlers.ts";
 import { noLife } from "./life-record.ts";
 import { decodeStatus, encodeStatus, type NaraStatus, zeroStatus } from "./status.ts";
 

@@ -25,8 +25,7 @@ import { utf8Length } from "../codec/utf8.ts";
 import type { Coordinate } from "../identity/barrio.ts";
 import type { Aura, Personality } from "../identity/looks.ts";
 import { cleanNickname } from "../identity/nickname.ts";
-import { highestBuzz, lowestBuzz } from "./buzz.ts";
-import { maxChattiness } from "./chattiness.ts";
+import { highestBuzz, lowestBuzz, maxChattiness } from "./buzz.ts";
 import { type LifeRecord, lifeRecordType } from "./life-record.ts";
 
 /** What a nara publishes about its stash. */

@@ -11,7 +11,6 @@ import { createListeners } from "../base/listeners.ts";
 import { accept, type Outcome } from "../base/outcome.ts";
 import type { Cancel, KeyPair, PlazaFrame, Ports } from "../base/ports.ts";
 import { createRateLimit } from "../base/rate-limit.ts";
-import { noServer } from "../base/server-api.ts";
 import { noSharing } from "../base/sharing.ts";
 import { alwaysEnglish, type CurrentTexts } from "../base/texts.ts";
 import type { TierOf } from "../base/tiers.ts";
@@ -48,10 +47,9 @@ import { createMessageReader } from "./message-reader.ts";
 import type { Verdict } from "./pipelines.ts";
 import { createPlazaConnection, type PlazaView, peerTopic } from "./plaza-connection.ts";
 import { type AnyBehaviour, createRegistry } from "./registry.ts";
-import type { EventArrival, Preview, Service, ServiceContext, Surroundings } from "./service.ts";
+import type { EventArrival, Preview, Service, Surroundings } from "./service.ts";
 import { type CheckedCommand, checkedCommands, type ServiceApi } from "./service-api.ts";
 import { createServiceHost } from "./service-host.ts";
-import type { Timers } from "./timers.ts";
 import { createVerifier } from "./verifier.ts";
 
 /** Verified ids that are remembered to detect repeated messages, besides those in the ledger. */
@@ -396,72 +394,6 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     warn: log.warn,
   });
 
-  const contextFor = (service: Service, { after, every }: Timers): ServiceContext => ({
-    me,
-    personality: parts.identity.personality,
-    clock,
-    random,
-    log: createLogger(ports.log, service.name),
-    texts,
-    ledger,
-    projections,
-    keyring,
-    trust,
-    lives,
-    listening,
-    mesh,
-    seal: parts.vault.seal,
-    open: parts.vault.open,
-    airmail: createAirmail(keyPair, parts.vault, verifier),
-    userData,
-    server: ports.server ?? noServer,
-    take(events, source) {
-      const taken = intake.take(events, source);
-      ports.mesh.keepMemoryUntil?.(taken);
-      return taken;
-    },
-    isSecondHand: secondHand.has,
-    // A handler only gets messages of its behaviour, so its type is correct.
-    on(behaviour: AnyBehaviour, handler: never) {
-      if (behaviour.type === "event")
-        return eventHandlers.add(behaviour.kind, service.name, handler);
-      messageHandlers.add(behaviour.kind, service.name, handler);
-    },
-    answer({ kind, answer }, handler) {
-      messageHandlers.add(kind, service.name, (message) => {
-        const to = { name: message.from, id: message.fromId };
-        const send = (payload: unknown): void => {
-          if (payload !== undefined)
-            emitter.emit(answer, payload as never, { to, inReplyTo: message.id });
-        };
-        const result = handler(message as never);
-        return result instanceof Promise ? result.then(send) : send(result);
-      });
-    },
-    refuseFalse: ({ kind }, rule) => void whyFalse.set(kind, rule),
-    preview: ({ kind }, preview) => void previews.set(kind, preview),
-    inboxHandled: inbox.handled,
-    sendEcho: echoes.send,
-    ...emitter,
-    after,
-    every,
-    onPlazaOpen: (listener) => void openListeners.push(listener),
-    onErased: (listener) => void erasureListeners.add(listener),
-    plazaIsOpen: () => connection.state().state === "open",
-    countDrop: drops.count,
-    contact(name) {
-      // The claim is used until the neighbour has signed its id.
-      const claimedId = parts.onContact?.(name);
-      const id = keyring.idOf(name) || claimedId;
-      return id && id !== me.id ? { name, id } : undefined;
-    },
-    viewChanged: () => parts.onViewChange?.(service),
-    neighbours: () => [],
-    isQuiet: () => false,
-    addNote: () => {},
-    ...parts.surroundings,
-  });
-
   const forgetErased = (): void => {
     const known = new Set([...keyring.names(), ...ledger.events().flatMap(namesIn)]);
     const names = [...known].filter((name) => erasures?.has(name, keyring.keyOf(name)));
@@ -475,10 +407,36 @@ export function createRuntime(parts: RuntimeParts): Runtime {
   let stopForgetting: Cancel | undefined;
 
   const services = createServiceHost({
-    services: parts.services,
-    clock,
-    log: ports.log,
-    contextFor,
+    ...parts,
+    eventHandlers,
+    messageHandlers,
+    shared: {
+      ...emitter,
+      ledger,
+      projections,
+      keyring,
+      trust,
+      lives,
+      listening,
+      mesh,
+      texts,
+      airmail: createAirmail(keyPair, parts.vault, verifier),
+      userData,
+      take(events, source) {
+        const taken = intake.take(events, source);
+        ports.mesh.keepMemoryUntil?.(taken);
+        return taken;
+      },
+      isSecondHand: secondHand.has,
+      refuseFalse: ({ kind }, rule) => void whyFalse.set(kind, rule),
+      preview: ({ kind }, preview) => void previews.set(kind, preview),
+      inboxHandled: inbox.handled,
+      sendEcho: echoes.send,
+      onPlazaOpen: (listener) => void openListeners.push(listener),
+      onErased: (listener) => void erasureListeners.add(listener),
+      plazaIsOpen: () => connection.state().state === "open",
+      countDrop: drops.count,
+    },
   });
 
   return {

@@ -1,12 +1,20 @@
 /**
- * Starts services in order, and stops them in reverse order. If one cannot start, all others are
- * stopped.
+ * Gives each service its context, starts the services in order, and stops them in reverse order. If one
+ * cannot start, all others are stopped.
  */
 import { errorMessage } from "../base/error-message.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
-import type { Clock, Log } from "../base/ports.ts";
+import type { Ports } from "../base/ports.ts";
+import { noServer } from "../base/server-api.ts";
+import type { SyncEvent } from "../events/sync-event.ts";
+import type { Vault } from "../identity/seal.ts";
+import type { CloutGiver } from "../projections/social-weight.ts";
+import type { Self } from "./behaviour.ts";
+import type { Handlers } from "./handlers.ts";
 import { createLogger } from "./log.ts";
-import type { Service, ServiceContext } from "./service.ts";
+import type { Message } from "./message.ts";
+import type { AnyBehaviour } from "./registry.ts";
+import type { EventArrival, Service, ServiceContext, Surroundings } from "./service.ts";
 import type { ServiceApi } from "./service-api.ts";
 import { createTimers, type Timers } from "./timers.ts";
 
@@ -17,19 +25,44 @@ export interface ServiceHost {
   stop(): Promise<void>;
 }
 
+/** The members of the context that `createContext` adds. */
+type AddedMember =
+  | keyof Surroundings
+  | keyof Timers
+  | "me"
+  | "personality"
+  | "clock"
+  | "random"
+  | "log"
+  | "seal"
+  | "open"
+  | "server"
+  | "on"
+  | "answer"
+  | "contact"
+  | "viewChanged";
+
 export interface ServiceHostParts {
   readonly services: readonly Service[];
-  readonly clock: Clock;
-  readonly log: Log;
-  contextFor(service: Service, timers: Timers): ServiceContext;
+  readonly ports: Ports;
+  readonly me: Self;
+  readonly identity: CloutGiver;
+  readonly vault: Vault;
+  readonly eventHandlers: Handlers<[SyncEvent, EventArrival]>;
+  readonly messageHandlers: Handlers<[Message]>;
+  /** The members of the context that are the same for all services. */
+  readonly shared: Omit<ServiceContext, AddedMember>;
+  readonly surroundings?: Partial<Surroundings>;
+  onContact?(name: string): string | undefined;
+  onViewChange?(service: Service): void;
 }
 
 /** Calls `setup` of all services. */
 export function createServiceHost(parts: ServiceHostParts): ServiceHost {
   const entries = parts.services.map((service) => {
-    const log = createLogger(parts.log, service.name);
-    const timers = createTimers(parts.clock, log.error);
-    const lifecycle = service.setup(parts.contextFor(service, timers));
+    const log = createLogger(parts.ports.log, service.name);
+    const timers = createTimers(parts.ports.clock, log.error);
+    const lifecycle = service.setup(createContext(parts, service, timers));
     return { service, lifecycle, log, timers };
   });
   let started: typeof entries = [];
@@ -67,5 +100,49 @@ export function createServiceHost(parts: ServiceHostParts): ServiceHost {
       }
       return accept(undefined);
     },
+  };
+}
+
+function createContext(parts: ServiceHostParts, service: Service, timers: Timers): ServiceContext {
+  const { me, ports, shared, eventHandlers, messageHandlers } = parts;
+  return {
+    ...shared,
+    me,
+    personality: parts.identity.personality,
+    clock: ports.clock,
+    random: ports.random,
+    log: createLogger(ports.log, service.name),
+    seal: parts.vault.seal,
+    open: parts.vault.open,
+    server: ports.server ?? noServer,
+    after: timers.after,
+    every: timers.every,
+    // A handler only gets messages of its behaviour, so its type is correct.
+    on(behaviour: AnyBehaviour, handler: never) {
+      const handlers = behaviour.type === "event" ? eventHandlers : messageHandlers;
+      handlers.add(behaviour.kind, service.name, handler);
+    },
+    answer({ kind, answer }, handler) {
+      messageHandlers.add(kind, service.name, (message) => {
+        const to = { name: message.from, id: message.fromId };
+        const send = (payload: unknown): void => {
+          if (payload !== undefined)
+            shared.emit(answer, payload as never, { to, inReplyTo: message.id });
+        };
+        const result = handler(message as never);
+        return result instanceof Promise ? result.then(send) : send(result);
+      });
+    },
+    contact(name) {
+      // The claim is used until the neighbour has signed its id.
+      const claimedId = parts.onContact?.(name);
+      const id = shared.keyring.idOf(name) || claimedId;
+      return id && id !== me.id ? { name, id } : undefined;
+    },
+    viewChanged: () => parts.onViewChange?.(service),
+    neighbours: () => [],
+    isQuiet: () => false,
+    addNote: () => {},
+    ...parts.surroundings,
   };
 }

@@ -2,12 +2,11 @@
  * A service is one thing that a nara does. It contains only decisions. The runtime has the keys,
  * connections and timers, and reads and writes JSON.
  */
-
 import type { DropReason } from "../base/drops.ts";
 import type { Outcome } from "../base/outcome.ts";
 import type { Cancel, Clock, Random } from "../base/ports.ts";
 import type { ServerApi } from "../base/server-api.ts";
-import type { CurrentTexts } from "../base/texts.ts";
+import type { CurrentTexts, Wording, Words } from "../base/texts.ts";
 import type { EventKindName, Payloads, SyncEventOf } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
 import type { Vault } from "../identity/seal.ts";
@@ -268,3 +267,17 @@ export const forward = <Functions extends object, Name extends keyof Functions>(
   Object.fromEntries(
     names.map((name) => [name, (...args: never[]) => (to.running[name] as AnyFunction)(...args)]),
   ) as Pick<Functions, Name>;
+
+/** A line of the timeline that does not come from an event in the ledger. */
+export interface TimelineNote {
+  readonly kind: "howdy" | "howdy-sent" | "met" | "trend" | "game" | "checkpoint";
+  /** The name of the nara that the line is about; "" for none. */
+  readonly about: string;
+  readonly icon: string;
+  /** Chooses one of the texts in src/locales/en/nara.ts. */
+  readonly words: Wording<Words>;
+  /** What happened exactly: the result of a game, or what this nara does with a trend. */
+  readonly action?: string;
+  /** Only games have it: this nara has begun the game. */
+  readonly isChallenger?: boolean;
+}

@@ -8,8 +8,7 @@ import { cloutOrder } from "../services/own-clout/own-clout-view.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { createWatchedLives } from "../testing/watched-lives.ts";
-import { acquaintance } from "./acquaintance.ts";
-import { lifeViewOf } from "./life.ts";
+import { acquaintance, lifeViewOf } from "./details.ts";
 
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
 const minute = 60_000_000_000n;

@@ -10,8 +10,7 @@ import { createProjections } from "../projections/projections.ts";
 import { cloutOrder } from "../services/own-clout/own-clout-view.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
-import { cloutLadder } from "./clout-ladder.ts";
-import type { ScoresByGuide } from "./clout-of-others.ts";
+import { cloutLadder, type ScoresByGuide } from "./clout-ladder.ts";
 
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
 const minute = 60_000_000_000n;

@@ -1,4 +1,7 @@
-/** The clout of all naras, in order, with what changed it (`CloutView`). */
+/**
+ * The clout of all naras, in order, with what changed it (`CloutView`), and what neighbours think of this
+ * nara. Guides are asked for their opinions, and those of all others are estimated.
+ */
 import { secondsOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
 import type { Texts } from "../base/texts.ts";
@@ -11,6 +14,13 @@ import type { Projections } from "../projections/projections.ts";
 import type { CloutPlace } from "../services/own-clout/own-clout-view.ts";
 import { canGuessOpinions, cloutAccordingTo, type ScoresByGuide } from "./clout-of-others.ts";
 import type { CloutChange, CloutOpinion, CloutView } from "./view.ts";
+import type { Guide } from "../base/mesh-transport.ts";
+import { waitAtMost } from "../base/wait-at-most.ts";
+import type { Personality } from "../identity/looks.ts";
+import type { MeshClient } from "../mesh/client.ts";
+import { cloutAnswer } from "../mesh/endpoints/clout.ts";
+import { expectedClout } from "../projections/expected-clout.ts";
+import { keepsSocial, remembers, remembersPostcards } from "../trust/personality-filter.ts";
 
 export interface CloutLadderParts {
   readonly myName: string;
@@ -101,3 +111,55 @@ const strongest = (changes: Changes = new Map()): readonly CloutChange[] =>
   [...changes.values()]
     .sort((one, other) => Math.abs(other.points) - Math.abs(one.points))
     .slice(0, maxChanges);
+
+/** Points of clout by name. */
+export type Scores = ReadonlyMap<string, number>;
+/** The answers of guides, by the name of the guide. */
+export type ScoresByGuide = ReadonlyMap<string, Scores>;
+
+export interface GuideOpinionsParts {
+  readonly clock: Pick<Clock, "after">;
+  readonly mesh: {
+    readonly client: Pick<MeshClient, "askGuide">;
+    guides(): readonly Guide[];
+  };
+}
+
+/** A person waits for the answers. Later ones are used the next time. */
+const maxWaitMs = 1500;
+
+/**
+ * Returns a function that asks the guides among the given names. It resolves with the latest answer of
+ * each guide.
+ */
+export function createGuideOpinions({ clock, mesh }: GuideOpinionsParts) {
+  const answers = new Map<string, Scores>();
+  const ask = async ({ name }: Guide): Promise<void> => {
+    const answer = await mesh.client.askGuide(name, "/clout", cloutAnswer);
+    if (answer.ok)
+      answers.set(name, new Map(answer.value.naras?.map((one) => [one.name, one.points])));
+    else answers.delete(name);
+  };
+  return async (names: readonly string[]): Promise<ScoresByGuide> => {
+    const asked = mesh.guides().filter(({ name }) => names.includes(name));
+    await waitAtMost(clock, maxWaitMs, Promise.all(asked.map(ask)));
+    return answers;
+  };
+}
+
+/** The clout that a neighbour probably gives, without the events that its personality ignores. */
+export function cloutAccordingTo(
+  personality: Personality,
+  events: readonly SyncEvent[],
+  nowS: number,
+): Scores {
+  const remembered = events.filter((event) => remembers(personality, event));
+  return expectedClout(remembered, personality, nowS);
+}
+
+/**
+ * A nara guesses the opinions of others from its own memories. The guess is much too low if its
+ * personality ignores postcards, or the usual teases, which have the reason "random".
+ */
+export const canGuessOpinions = (personality: Personality): boolean =>
+  remembersPostcards(personality) && keepsSocial(personality, "tease", "random");

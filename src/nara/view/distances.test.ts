@@ -3,7 +3,7 @@ import type { Coordinate } from "../identity/barrio.ts";
 import { noLife } from "../neighbours/life-record.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import { zeroStatus } from "../neighbours/status.ts";
-import { distances } from "./distances.ts";
+import { distances } from "./details.ts";
 
 const here: Coordinate = { x: 0, y: 0, height: 0, error: 1 };
 const neighbour = (name: string, averageMs: number, place?: Coordinate): Neighbour => ({

@@ -13,17 +13,14 @@ import { characterName, findCharacter } from "../identity/characters.ts";
 import type { Identity } from "../identity/identity.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import type { Service } from "../runtime/service.ts";
+import type { Service, TimelineNote } from "../runtime/service.ts";
 import { joinTables, readViews } from "../runtime/service-api.ts";
-import type { TimelineNote } from "../runtime/timeline-note.ts";
 import type { Presence } from "../services/presence/presence.ts";
 import type { ServiceViews } from "../services/service-list.ts";
 import type { KeyConflict } from "../trust/keyring.ts";
 import { descriptionOf, isReport, lineOf } from "./event-entries.ts";
-import { isPersonal } from "./personal-entries.ts";
 import type { MeView, NeighbourView, PlazaView, TimelineEntry } from "./view.ts";
-import type { NaraView, NaraViewDelta } from "./view-parts.ts";
-import { viewParts } from "./view-parts.ts";
+import { isPersonal, type NaraView, type NaraViewDelta, viewParts } from "./view-parts.ts";
 
 /** Parts of the view for which `nara.ts` provides a function that reads them. */
 const providedParts = ["mesh", "stash", "checkpoints", "clout", "memory"] as const;

@@ -4,7 +4,6 @@
  * changes are sent. The view, its deltas and the page's store are derived from both.
  */
 import type { ServiceViews } from "../services/service-list.ts";
-import { isPersonal } from "./personal-entries.ts";
 import type {
   CheckpointsView,
   DropCount,
@@ -135,3 +134,15 @@ export function mergeDeltas(deltas: readonly NaraViewDelta[]): NaraViewDelta {
   }
   return merged as NaraViewDelta;
 }
+
+/**
+ * The lines that the timeline and the diary keep longest: games that the user played, and the
+ * checkpoints, teases, waves and stamps of the user's nara.
+ */
+export const isPersonal = ({
+  isMine,
+  isChallenger,
+  kind,
+  action = "",
+}: Pick<TimelineEntry, "isMine" | "isChallenger" | "kind" | "action">): boolean =>
+  isMine && (isChallenger || kind === "checkpoint" || ["tease", "wave", "stamp"].includes(action));

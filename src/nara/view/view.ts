@@ -3,7 +3,6 @@
  * copied between threads. Times are milliseconds of the wall clock (`…AtMs`). view-parts.ts
  * combines these types.
  */
-
 import type { TeaseReason } from "../events/quips.ts";
 import type { EventKindName } from "../events/sync-event.ts";
 import type { CharacterId } from "../identity/characters.ts";
@@ -12,7 +11,7 @@ import type { MemoryMode } from "../identity/memory-mode.ts";
 import type { ForgetReason } from "../ledger/ledger-types.ts";
 import type { TransportChoice, TransportMode } from "../mesh/transport-mode.ts";
 import type { Friends } from "../projections/projections.ts";
-import type { TimelineNote } from "../runtime/timeline-note.ts";
+import type { TimelineNote } from "../runtime/service.ts";
 import type { ZineCounts } from "../services/gossip/gossip.ts";
 import type { RecoveryView } from "../services/history/history.ts";
 import type { CloutPlace } from "../services/own-clout/own-clout-view.ts";

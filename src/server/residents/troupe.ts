@@ -17,8 +17,12 @@ import { newestFirst } from "../../nara/events/sync-event.ts";
 import { type CharacterId, findCharacter } from "../../nara/identity/characters.ts";
 import { browserBadge } from "../../nara/identity/flair.ts";
 import type { Nara } from "../../nara/nara.ts";
-import { hasToldStatus, isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
-import { canCall } from "../../nara/neighbours/reachable.ts";
+import {
+  canCall,
+  hasToldStatus,
+  isOnline,
+  type Neighbour,
+} from "../../nara/neighbours/neighbour.ts";
 
 export type Entertainer = Pick<
   Nara,

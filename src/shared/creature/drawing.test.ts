@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { trendEmojis } from "../../nara/services/trends/trend-names.ts";
+import { trendEmojis } from "../../nara/neighbours/trend.ts";
 import { type CreatureLooks, creatureSvg } from "./drawing.ts";
 import { moods } from "./face.ts";
 import { silhouetteOf } from "./silhouette.ts";

@@ -1,4 +1,4 @@
-import { chainOf } from "../../../src/nara/view/checkpoint-chain.ts";
+import { chainOf } from "../../../src/nara/view/details.ts";
 import { partOf, scenario } from "../scenario.ts";
 
 /**

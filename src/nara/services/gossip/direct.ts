@@ -7,7 +7,7 @@
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { type SocialPayload, social } from "../../events/social.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";
-import { canCall } from "../../neighbours/reachable.ts";
+import { canCall } from "../../neighbours/neighbour.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
 
 /**

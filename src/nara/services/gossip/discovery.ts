@@ -14,8 +14,7 @@ import { isValidPeerName } from "../../identity/names.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
 import { pinIfConfirmed, relayAsIntroducer } from "../../mesh/resolve-key.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";
-import { isOnline } from "../../neighbours/neighbour.ts";
-import { canCall, type Neighbours } from "../../neighbours/reachable.ts";
+import { canCall, isOnline, type Neighbours } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 
 export interface DiscoveryParts {

@@ -8,7 +8,6 @@
  * Where there are guides, a page hears the plaza itself, and they tell it all lives. So of the events of others, a
  * zine from or to a page passes on only what naras did to each other. Go naras get everything.
  */
-
 import { msOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
@@ -22,11 +21,13 @@ import type { AskRefusal } from "../../mesh/ask.ts";
 import type { ZineExchange } from "../../mesh/endpoints/endpoint.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";
 import { newspaperIntervalS } from "../../neighbours/chattiness.ts";
-import { type Neighbours, reachableNeighbours } from "../../neighbours/reachable.ts";
+import { type Neighbours, reachableNeighbours } from "../../neighbours/neighbour.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
 import { createZineContents } from "../../sync/shareable-events.ts";
 import { type PrintedEvent, takeZine } from "../../sync/zine.ts";
 import { createDiscovery } from "./discovery.ts";
+import { firstRoundDelayMs, receiverCount, roundPauseMs, trustedReceiverCount } from "./rounds.ts";
+import type { ZineCounts } from "./zine-counts.ts";
 
 /** What the page shows about zines, counted since this nara started. Times are 0 for never. */
 export interface ZineCounts {

@@ -18,8 +18,12 @@ import { accept } from "../../base/outcome.ts";
 import { shuffled } from "../../base/shuffled.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import type { MemoryProfile } from "../../identity/memory-mode.ts";
-import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
-import { type Neighbours, reachableNeighbours } from "../../neighbours/reachable.ts";
+import {
+  isOnline,
+  type Neighbour,
+  type Neighbours,
+  reachableNeighbours,
+} from "../../neighbours/neighbour.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
 import { zineSpanNs } from "../../sync/zine.ts";
 import { bootSizesOf, fromOnePeer, jobs, latestFromGuide } from "./jobs.ts";

@@ -1,6 +1,9 @@
 /**
  * Sends what a nara says about itself: hey_there, newspapers, evidence that it is online, and chau
  * (docs/reference/protocol/presence-and-life.md §2, §3). Howdys are sent by howdy-sender.ts.
+ *
+ * If others see no liveness evidence for 300 s, they call the nara MISSING, and count its next newspaper as a
+ * restart. So a nara that nobody can ping sends evidence regularly (§5; docs/explanation/trust-and-life.md).
  */
 
 import type { DropReason } from "../../base/drops.ts";
@@ -9,13 +12,12 @@ import type { Cancel } from "../../base/ports.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
 import { chau, chauPayload, heyThere, heyTherePayload } from "../../events/presence.ts";
 import { evidencePayload, social } from "../../events/social.ts";
+import { encodeSyncEvent } from "../../events/sync-event.ts";
 import { provenOnlineMs } from "../../life/fold.ts";
-import { buzzOf } from "../../neighbours/buzz.ts";
-import { newspaperIntervalS } from "../../neighbours/chattiness.ts";
-import { evidenceDelayMs } from "../../neighbours/evidence.ts";
+import { buzzOf, newspaperIntervalS } from "../../neighbours/buzz.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
+import type { ServiceContext } from "../../runtime/service.ts";
 import type { HowdySender } from "./howdy-sender.ts";
-import { createKeptChau } from "./kept-chau.ts";
 import { newspaper } from "./messages.ts";
 import { newspaperStatusText } from "./newspaper.ts";
 import type { PresenceState } from "./state.ts";
@@ -241,6 +243,63 @@ export function createAnnouncer(
       if (lastEvidenceNs === undefined || saidAtNs < lastEvidenceNs) return undefined;
       sendEvidenceFirst();
       return "false_about_me";
+    },
+  };
+}
+
+/**
+ * Time between two pieces of evidence. One may be lost, and 30 s are left for slow timers and
+ * networks.
+ */
+export const evidencePeriodMs = 125_000;
+/**
+ * Random difference in both directions, so that naras that started together do not send at the same
+ * time.
+ */
+const jitterMs = 10_000;
+
+/**
+ * Milliseconds from one piece of evidence to the next.
+ *
+ * @param fraction random number in [0, 1), a new one for each piece of evidence
+ */
+export const evidenceDelayMs = (fraction: number): number =>
+  evidencePeriodMs + (2 * fraction - 1) * jitterMs;
+
+/**
+ * The chau that the relay keeps for this nara. The relay publishes it if the nara disappears, for
+ * example because the browser quits. (docs/explanation/hosts.md)
+ */
+export interface KeptChau {
+  /** Leaves a new chau with the relay now, and then regularly until `withdraw`. */
+  renew(): void;
+  /** The relay must not publish it any more. */
+  withdraw(): void;
+}
+
+const renewEveryMs = 15_000;
+/**
+ * A chau only counts if it is later than everything that others report about this nara
+ * (docs/reference/protocol/presence-and-life.md, Traps). So its time is after the next renewal, with 10 s for
+ * differences between clocks. When the relay publishes it, that time has passed, unless its server stops.
+ */
+const aheadNs = 25_000_000_000n;
+
+export function createKeptChau(nara: ServiceContext): KeptChau {
+  const { leaveChau } = nara.mesh;
+  if (leaveChau === undefined) return { renew: () => {}, withdraw: () => {} };
+  let cancelNext: Cancel = () => {};
+  const renew = (): void => {
+    cancelNext();
+    cancelNext = nara.after(renewEveryMs, renew);
+    const signed = nara.sign(chau, chauPayload(nara.me), { atNs: nara.clock.nowNs() + aheadNs });
+    if (signed.ok) leaveChau(encodeSyncEvent(signed.value));
+  };
+  return {
+    renew,
+    withdraw() {
+      cancelNext();
+      leaveChau("");
     },
   };
 }

@@ -8,15 +8,15 @@ import { createRateLimit } from "../../base/rate-limit.ts";
 import { lifeRecordOf } from "../../neighbours/life-record.ts";
 import { hasToldStatus, type Neighbour } from "../../neighbours/neighbour.ts";
 import { chooseNeighbours, type Howdy, neighboursThatFit } from "./howdy.ts";
-import type { Greeting } from "./howdy-coordinator.ts";
 import {
   answersPerMinute,
   drawDelayMs,
   drawTurn,
+  type Greeting,
   maxAnswerDelayMs,
   tooFewHowdys,
   volunteerCount,
-} from "./howdy-turn.ts";
+} from "./howdy-coordinator.ts";
 import { howdy } from "./messages.ts";
 import type { PresenceState } from "./state.ts";
 

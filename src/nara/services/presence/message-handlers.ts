@@ -11,24 +11,20 @@ import { isEvidence, social } from "../../events/social.ts";
 import { oldestFirst, type SyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
 import { isAbsent, provenOnlineMs } from "../../life/fold.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
-import {
-  hasToldStatus,
-  isExpectedToStayOnline,
-  isOnline,
-  type Neighbour,
-} from "../../neighbours/neighbour.ts";
-import type { NaraStatus } from "../../neighbours/status.ts";
+import { hasToldStatus, isExpectedToStayOnline, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
+import type { NaraStatus, HostStats } from "../../neighbours/status.ts";
 import type { Message } from "../../runtime/behaviour.ts";
 import type { EventArrival } from "../../runtime/service.ts";
-import { withoutBadTrend } from "../trends/trend-names.ts";
+import { withoutBadTrend } from "../../neighbours/trend.ts";
 import { type Howdy, namesInHowdy } from "./howdy.ts";
 import type { HowdySender } from "./howdy-sender.ts";
-import { volunteerCount } from "./howdy-turn.ts";
+import { volunteerCount } from "./howdy-coordinator.ts";
 import { mergeStatus } from "./merge-status.ts";
 import { howdy, newspaper } from "./messages.ts";
 import type { Newspaper, NewspaperMemory } from "./newspaper.ts";
 import { createStartTimeVotes } from "./start-time-votes.ts";
 import type { PresenceState } from "./state.ts";
+import { setNewest } from "../../base/bounded-map.ts";
 
 export interface MessageHandlersParts {
   readonly howdySender: Pick<HowdySender, "answer" | "introduceMyself">;
@@ -209,4 +205,120 @@ function statusAfterHowdy(known: NaraStatus, told: NaraStatus): NaraStatus {
   const merged = mergeStatus(known, { ...told, transportMode });
   const { id, meshIp, meshEnabled } = known;
   return { ...merged, id: id || merged.id, ...(meshIp !== "" && { meshIp, meshEnabled }) };
+}
+
+/**
+ * Looks and moods are always replaced. Facts are only replaced if the new Status contains them.
+ * Observations are combined by name. Every field is listed, so that the compiler finds a missing one.
+ * (docs/reference/protocol/presence-and-life.md §2, "Updating a Status")
+ */
+export function mergeStatus(old: NaraStatus, received: NaraStatus): NaraStatus {
+  return {
+    licensePlate: received.licensePlate,
+    trend: received.trend,
+    trendEmoji: received.trendEmoji,
+    personality: received.personality,
+    chattiness: received.chattiness,
+    buzz: received.buzz,
+    meshEnabled: received.meshEnabled,
+    meshIp: received.meshIp,
+    flair: received.flair || old.flair,
+    hostStats: hasFigures(received.hostStats) ? received.hostStats : old.hostStats,
+    version: received.version || old.version,
+    aura: received.aura.primary === "" ? old.aura : received.aura,
+    publicUrl: received.publicUrl || old.publicUrl,
+    publicKey: received.publicKey || old.publicKey,
+    id: received.id || old.id,
+    coordinates: received.coordinates ?? old.coordinates,
+    transportMode: received.transportMode || old.transportMode,
+    memoryMode: received.memoryMode || old.memoryMode,
+    memoryBudgetMb: received.memoryBudgetMb || old.memoryBudgetMb,
+    memoryMaxEvents: received.memoryMaxEvents || old.memoryMaxEvents,
+    observations:
+      received.observations === null || received.observations.size === 0
+        ? old.observations
+        : new Map([...(old.observations ?? []), ...received.observations]),
+    // Figures about the event store and the stash are never taken over.
+    eventStoreTotal: old.eventStoreTotal,
+    eventStoreByKind: old.eventStoreByKind,
+    eventStoreCritical: old.eventStoreCritical,
+    stashStored: old.stashStored,
+    stashBytes: old.stashBytes,
+    stashConfidants: old.stashConfidants,
+    // Only the nara itself can say it, in a newspaper.
+    nickname: old.nickname,
+  };
+}
+
+function hasFigures(stats: HostStats): boolean {
+  return Object.values(stats).some((value) => value !== 0);
+}
+
+export interface StartTimeVote {
+  /** Unix seconds. */
+  readonly startTimeS: number;
+  /** Uptime of the voter's host, in seconds. It is the weight of the vote. */
+  readonly weightS: number;
+}
+
+interface VoteCluster {
+  readonly values: number[];
+  weightS: number;
+}
+
+/** Values that differ less than this from the first value of a cluster belong to it (§8). */
+const clusterWidthS = 60;
+
+/**
+ * Groups similar votes into clusters. The result is the median of the heaviest cluster that has at
+ * least two votes. If there is none, it is the value of the heaviest cluster.
+ * (docs/reference/protocol/events-and-ledger.md §8, consensus.go)
+ *
+ * @returns Unix seconds; undefined if there are no votes
+ */
+export function startTimeConsensus(votes: readonly StartTimeVote[]): number | undefined {
+  const clusters: VoteCluster[] = [];
+  for (const vote of [...votes].sort((a, b) => a.startTimeS - b.startTimeS)) {
+    const last = clusters.at(-1);
+    if (last !== undefined && vote.startTimeS - (last.values[0] ?? 0) <= clusterWidthS) {
+      last.values.push(vote.startTimeS);
+      last.weightS += vote.weightS;
+    } else {
+      clusters.push({ values: [vote.startTimeS], weightS: vote.weightS });
+    }
+  }
+  clusters.sort((a, b) => b.weightS - a.weightS);
+  const agreed = clusters.find((cluster) => cluster.values.length >= 2) ?? clusters[0];
+  return agreed?.values[Math.floor(agreed.values.length / 2)];
+}
+
+/**
+ * Combines the start times that howdys name. They are not signed, so they count only while this nara trusts
+ * everybody, and only if no report names a start (docs/reference/protocol/presence-and-life.md §2;
+ * docs/reference/protocol/events-and-ledger.md §8, consensus.go).
+ */
+export interface StartTimeVotes {
+  /** Of each voter, only the latest vote counts. @returns the start time of the subject by all votes, Unix seconds */
+  cast(subject: string, voter: string, vote: StartTimeVote): number;
+}
+
+/**
+ * The largest weight of a vote, a month of uptime. With a larger one, a single liar could outweigh
+ * all others. A month is also the age at which an aura stops changing (docs/reference/protocol/identity.md
+ * §5).
+ */
+const maxWeightS = 2_592_000;
+/** Ten howdys answer one hey_there, and each names ten naras (docs/reference/protocol/presence-and-life.md §2). */
+const max = { voters: 20, subjects: 200 };
+
+export function createStartTimeVotes(): StartTimeVotes {
+  const bySubject = new Map<string, Map<string, StartTimeVote>>();
+  return {
+    cast(subject, voter, { startTimeS, weightS }) {
+      const votes = bySubject.get(subject) ?? new Map<string, StartTimeVote>();
+      setNewest(bySubject, subject, votes, max.subjects);
+      setNewest(votes, voter, { startTimeS, weightS: Math.min(maxWeightS, weightS) }, max.voters);
+      return startTimeConsensus([...votes.values()]) ?? startTimeS;
+    },
+  };
 }

@@ -1,8 +1,16 @@
 /** The state of this nara, and the Status that it sends in howdys and newspapers. */
 
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
+import type { Clock } from "../../base/ports.ts";
 import { auraOf } from "../../identity/aura.ts";
-import type { Coordinate, LocatedNara } from "../../identity/barrio.ts";
+import {
+  barrioOf,
+  type Cell,
+  type Coordinate,
+  cellOf,
+  type LocatedNara,
+  monthAt,
+} from "../../identity/barrio.ts";
 import { flairOf } from "../../identity/flair.ts";
 import type { HostFigures, HostInfo } from "../../identity/host.ts";
 import type { Identity } from "../../identity/identity.ts";
@@ -14,21 +22,18 @@ import type { TransportMode } from "../../mesh/transport-mode.ts";
 import {
   buzzOf,
   buzzPeriodS,
+  chattiness,
   coolBuzz,
   publishedBuzz,
   raiseBuzz,
   startingBuzz,
 } from "../../neighbours/buzz.ts";
-import { chattiness } from "../../neighbours/chattiness.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
-import type { StashFigures } from "../../neighbours/status.ts";
-import { type NaraStatus, zeroStatus } from "../../neighbours/status.ts";
+import { type NaraStatus, type StashFigures, zeroStatus } from "../../neighbours/status.ts";
+import type { Trend } from "../../neighbours/trend.ts";
+import type { RoundTrips } from "../../projections/round-trips.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import type { Trend } from "../trends/trend-names.ts";
-import { createBarrioCache } from "./barrio-cache.ts";
-import { isBooting } from "./booting.ts";
 import type { Neighbourhood } from "./neighbourhood.ts";
-import { withoutDetails } from "./stealth.ts";
 
 /** The protocol version of this nara (docs/reference/protocol/identity.md §8). */
 const wireVersion = "0.2.0";
@@ -42,7 +47,7 @@ export interface OwnState {
   life(): Life;
   /** This nara has sent a hey_there or a newspaper. */
   noteAnnouncement(): void;
-  /** During the first two minutes. See booting.ts. */
+  /** During the first two minutes, a nara collects information and does not judge others. */
   booting(): boolean;
   /** Whole seconds since the start of this nara. */
   uptimeS(): number;
@@ -269,3 +274,93 @@ const locatedNara = ({ name, status }: Neighbour): LocatedNara => ({
   name,
   coordinate: status.coordinates,
 });
+
+/** See docs/reference/protocol/presence-and-life.md §3. */
+const bootingS = 120;
+
+/**
+ * Whether this nara is booting, by its start and its last newspaper or hey_there.
+ *
+ * @param self times in Unix seconds, 0 for never
+ */
+export function isBooting(self: {
+  readonly lastSeenS: number;
+  readonly lastRestartS: number;
+}): boolean {
+  return self.lastSeenS - self.lastRestartS < bootingS;
+}
+
+/**
+ * Removes what the Status says about the machine, mood, memory, coordinates and observations. The
+ * uptime of the host stays, because it makes each newspaper different from the one before
+ * (newspaper.ts).
+ */
+export const withoutDetails = (status: NaraStatus): NaraStatus => ({
+  ...zeroStatus,
+  licensePlate: status.licensePlate,
+  flair: status.flair,
+  hostStats: { ...zeroStatus.hostStats, uptimeS: status.hostStats.uptimeS },
+  observations: status.observations === null ? null : new Map(),
+  trend: status.trend,
+  trendEmoji: status.trendEmoji,
+  personality: status.personality,
+  aura: status.aura,
+  version: status.version,
+  publicKey: status.publicKey,
+  id: status.id,
+  meshEnabled: status.meshEnabled,
+  meshIp: status.meshIp,
+  transportMode: status.transportMode,
+  nickname: status.nickname,
+});
+
+/**
+ * Remembers in which barrio each nara lives. Barrios are requested every ten seconds, but computing
+ * one needs a hash. So it is computed again only when the nara has moved to another cell of the
+ * grid, and once a day.
+ */
+export interface BarrioCache {
+  /** @returns a function that finds the barrio of a nara, with the grid of this moment */
+  current(): (nara: LocatedNara) => Barrio;
+}
+
+interface CachedBarrio {
+  /** Its cell of the grid; undefined if the nara has no coordinates. */
+  readonly cell: Cell | undefined;
+  readonly barrio: Barrio;
+}
+
+/** More naras than a neighbourhood can contain (life/lives.ts). */
+const maxEntries = 5_000;
+const dayNs = 86_400_000_000_000n;
+
+export function createBarrioCache(
+  clock: Pick<Clock, "nowNs">,
+  roundTrips: Pick<RoundTrips, "gridMs">,
+): BarrioCache {
+  const byName = new Map<string, CachedBarrio>();
+  let day = -1n;
+  let month = monthAt(clock.nowNs(), 0);
+
+  return {
+    current() {
+      const nowNs = clock.nowNs();
+      if (nowNs / dayNs !== day || byName.size > maxEntries) {
+        day = nowNs / dayNs;
+        month = monthAt(nowNs, 0);
+        byName.clear();
+      }
+      const gridMs = roundTrips.gridMs();
+      return (nara) => {
+        const cell = cellOf(nara.coordinate, gridMs);
+        const cached = byName.get(nara.name);
+        if (cached !== undefined && cached.cell?.x === cell?.x && cached.cell?.y === cell?.y) {
+          return cached.barrio;
+        }
+        const barrio = barrioOf(nara, { gridMs, month });
+        byName.set(nara.name, { cell, barrio });
+        return barrio;
+      };
+    },
+  };
+}

@@ -29,7 +29,7 @@ import { isForgettable } from "../../life/lives.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
-import { averageRtt } from "../coordinates/vivaldi.ts";
+import { averageRtt } from "../coordinates.ts";
 import { createAnnouncer } from "./announcer.ts";
 import { createHowdyCoordinator } from "./howdy-coordinator.ts";
 import { createHowdySender } from "./howdy-sender.ts";

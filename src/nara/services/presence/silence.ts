@@ -7,9 +7,8 @@ import { msOf } from "../../base/nanoseconds.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
 import { ping } from "../../events/ping.ts";
 import { isAbsent, provenOnlineMs } from "../../life/fold.ts";
-import { evidencePeriodMs } from "../../neighbours/evidence.ts";
-import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
-import { canCall } from "../../neighbours/reachable.ts";
+import { canCall, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
+import { evidencePeriodMs } from "./announcer.ts";
 import type { PresenceState } from "./state.ts";
 
 /** The longest silence that still counts as online. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createStartTimeVotes, startTimeConsensus } from "./start-time-votes.ts";
+import { createStartTimeVotes, startTimeConsensus } from "./message-handlers.ts";
 
 test("without votes there is no consensus", () => {
   expect(startTimeConsensus([])).toBeUndefined();

@@ -1,7 +1,6 @@
 /** What the files of presence share. */
 import type { Neighbour } from "../../neighbours/neighbour.ts";
-import type { ServiceContext } from "../../runtime/service.ts";
-import type { TimelineNote } from "../../runtime/timeline-note.ts";
+import type { ServiceContext, TimelineNote } from "../../runtime/service.ts";
 import type { HowdyCoordinator } from "./howdy-coordinator.ts";
 import type { Neighbourhood } from "./neighbourhood.ts";
 import type { OwnState } from "./own-state.ts";

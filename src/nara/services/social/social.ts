@@ -34,8 +34,8 @@ import {
 import { forward, service } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
 import type { Delivery, DirectMessages, TeaseDelivery } from "../gossip/direct.ts";
-import { createTeaseCooldown } from "./tease-cooldown.ts";
 import {
+  createTeaseCooldown,
   isAboutUptime,
   randomTeaseReason,
   saidByAnother,

@@ -3,12 +3,12 @@
  * (docs/reference/protocol/presence-and-life.md §7; docs/reference/protocol/tables/tease-reasons.json).
  */
 
+import { teaseCooldownS } from "../../base/limits.ts";
 import { utf8 } from "../../codec/utf8.ts";
 import type { TeaseReason } from "../../events/quips.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { hash64 } from "../../identity/hash64.ts";
 import type { OnlineState, Personality } from "../../identity/looks.ts";
-import { noticesNumber } from "./nice-numbers.ts";
 
 /** What is known about the neighbour that was just seen. Times are Unix seconds. */
 interface TeaseOccasion {
@@ -118,4 +118,68 @@ export function teasesAtRandom(
   const { sociability, chill } = personality;
   const chance = (10 + Math.trunc(sociability / 10) - Math.trunc(chill / 20)) * boost;
   return roll < Math.trunc(Math.min(50, chance));
+}
+
+/** Numbers that naras like (docs/reference/protocol/tables/tease-reasons.json, nice_numbers). */
+const listed: ReadonlySet<number> = new Set([
+  42, 67, 69, 100, 111, 123, 200, 222, 300, 333, 365, 404, 420, 444, 500, 555, 666, 777, 888, 999,
+  1000, 1234, 1337,
+]);
+/** Multiples of this number are nice. */
+const round = 100;
+const minPalindrome = 10;
+
+export function isNiceNumber(n: number): boolean {
+  if (listed.has(n)) return true;
+  if (n >= round && n % round === 0) return true;
+  return n >= minPalindrome && isPalindrome(String(n));
+}
+
+/** How easily a number is noticed, 0–99. It is the same for all naras (nice_roll). */
+export const noticeability = (n: number): number => Number(hash64(utf8(`nice-${n}`)) % 100n);
+
+/** Whether a nara with this sociability notices the number. */
+export const noticesNumber = (n: number, sociability: number): boolean =>
+  isNiceNumber(n) && noticeability(n) < 60 + Math.trunc(sociability / 5);
+
+const isPalindrome = (digits: string): boolean => [...digits].reverse().join("") === digits;
+
+/**
+ * Makes sure that a nara teases the same neighbour on its own at most once in five minutes
+ * (presence-and-life.md §7).
+ */
+export interface TeaseCooldown {
+  mayTease(actor: string, target: string): boolean;
+  /** The time until the next tease, rounded up; at least 1. */
+  minutesLeft(actor: string, target: string): number;
+  record(actor: string, target: string): void;
+  /** Forgets old entries. */
+  forgetOld(): void;
+  readonly size: number;
+}
+
+/** `cooldown_forget` of docs/reference/protocol/tables/tease-reasons.json. */
+const forgetAfterS = 600;
+
+/** @param nowS Unix seconds. */
+export function createTeaseCooldown(nowS: () => number): TeaseCooldown {
+  const teasedAtS = new Map<string, number>();
+  /** Names cannot contain spaces. */
+  const keyOf = (actor: string, target: string): string => `${actor} ${target}`;
+  const leftS = (actor: string, target: string): number =>
+    (teasedAtS.get(keyOf(actor, target)) ?? Number.NEGATIVE_INFINITY) + teaseCooldownS - nowS();
+
+  return {
+    mayTease: (actor, target) => leftS(actor, target) < 0,
+    minutesLeft: (actor, target) => Math.max(1, Math.ceil(leftS(actor, target) / 60)),
+    record: (actor, target) => void teasedAtS.set(keyOf(actor, target), nowS()),
+    forgetOld() {
+      for (const [key, atS] of teasedAtS) {
+        if (nowS() - atS > forgetAfterS) teasedAtS.delete(key);
+      }
+    },
+    get size() {
+      return teasedAtS.size;
+    },
+  };
 }

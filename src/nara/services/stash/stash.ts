@@ -20,7 +20,7 @@ import { accept } from "../../base/outcome.ts";
 import { chau, heyThere } from "../../events/presence.ts";
 import { social } from "../../events/social.ts";
 import type { MemoryProfile } from "../../identity/memory-mode.ts";
-import { type Neighbours, reachableNeighbours } from "../../neighbours/reachable.ts";
+import { type Neighbours, reachableNeighbours } from "../../neighbours/neighbour.ts";
 import type { StashFigures } from "../../neighbours/status.ts";
 import { type Message, namePrefix } from "../../runtime/behaviour.ts";
 import {

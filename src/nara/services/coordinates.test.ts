@@ -1,9 +1,15 @@
 import { expect, test } from "vitest";
-import { maxCoordinateMs } from "../../base/limits.ts";
-import { distanceMs } from "../../projections/proximity.ts";
-import { createSeededRandom } from "../../testing/seeded-random.ts";
-import { chooseNextPing, type PingTarget } from "./next-ping.ts";
-import { averageRtt, clampToMap, moveByPing, startingPlace } from "./vivaldi.ts";
+import { maxCoordinateMs } from "../base/limits.ts";
+import { distanceMs } from "../projections/proximity.ts";
+import { createSeededRandom } from "../testing/seeded-random.ts";
+import {
+  averageRtt,
+  chooseNextPing,
+  clampToMap,
+  moveByPing,
+  type PingTarget,
+  startingPlace,
+} from "./coordinates.ts";
 
 const random = createSeededRandom("map");
 const half = { fraction: () => 0.5 };

@@ -1,8 +1,8 @@
 /** The names and emojis of trends (docs/reference/protocol/tables/trends.json; identity.md §8). */
-import { founderOf, trendNameOf } from "../../base/trend-founder.ts";
-import { isValidPeerName } from "../../identity/names.ts";
-import type { NaraStatus } from "../../neighbours/status.ts";
-import type { TimelineNote } from "../../runtime/timeline-note.ts";
+import { founderOf, trendNameOf } from "../base/trend-founder.ts";
+import { isValidPeerName } from "../identity/names.ts";
+import type { TimelineNote } from "../runtime/service.ts";
+import type { NaraStatus } from "./status.ts";
 
 export interface Trend {
   /** "" for none. */

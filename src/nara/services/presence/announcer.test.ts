@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { evidencePayload } from "../events/social.ts";
-import { provenOnlineMs } from "../life/fold.ts";
-import { evidenceDelayMs } from "./evidence.ts";
+import { evidencePayload } from "../../events/social.ts";
+import { provenOnlineMs } from "../../life/fold.ts";
+import { evidenceDelayMs } from "./announcer.ts";
 
 test("if one piece of evidence is lost, the next one comes before the nara is MISSING", () => {
   for (const fraction of [0, 0.25, 0.5, 0.75, 0.999_999]) {

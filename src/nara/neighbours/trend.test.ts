@@ -1,15 +1,9 @@
 import { expect, test } from "vitest";
-import * as spanish from "../../../locales/es/nara.ts";
-import { english } from "../../base/texts.ts";
-import { trendNameOf } from "../../base/trend-founder.ts";
-import { zeroStatus } from "../../neighbours/status.ts";
-import {
-  isValidTrend,
-  trendEmojis,
-  trendNote,
-  validEmoji,
-  withoutBadTrend,
-} from "./trend-names.ts";
+import * as spanish from "../../locales/es/nara.ts";
+import { english } from "../base/texts.ts";
+import { trendNameOf } from "../base/trend-founder.ts";
+import { zeroStatus } from "./status.ts";
+import { isValidTrend, trendEmojis, trendNote, validEmoji, withoutBadTrend } from "./trend.ts";
 
 const wearing = (trend: string, trendEmoji: string) => ({ ...zeroStatus, trend, trendEmoji });
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isBooting } from "./booting.ts";
+import { isBooting } from "./own-state.ts";
 
 test("a nara boots until it sends something more than two minutes after its start", () => {
   expect(isBooting({ lastSeenS: 1_000_119, lastRestartS: 1_000_000 })).toBe(true);
