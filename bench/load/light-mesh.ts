@@ -23,7 +23,12 @@ import { pingAnswer } from "../../src/nara/mesh/endpoints/peer-info.ts";
 import { jsonAnswer, jsonText, notFound, successAnswer } from "../../src/nara/mesh/http.ts";
 import { type MeshPath, meshRequests, meshUrl } from "../../src/nara/mesh/protocol.ts";
 import { pingPeriodMs } from "../../src/nara/services/coordinates.ts";
-import { firstRoundDelayMs, receiverCount, roundPauseMs, trustedReceiverCount } from "../../src/nara/services/gossip/gossip.ts";
+import {
+  firstRoundDelayMs,
+  receiverCount,
+  roundPauseMs,
+  trustedReceiverCount,
+} from "../../src/nara/services/gossip/gossip.ts";
 import { jobs, latestFromGuide } from "../../src/nara/services/history/jobs.ts";
 import type { PullJob } from "../../src/nara/services/history/pull.ts";
 import { runInTurns } from "../../src/nara/sync/event-list.ts";

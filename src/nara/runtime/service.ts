@@ -27,7 +27,6 @@ import type { CallOutcome } from "./emitter.ts";
 import type { Logger } from "./log.ts";
 import type { AnyBehaviour } from "./registry.ts";
 import type { ServiceApi } from "./service-api.ts";
-import type { TimelineNote } from "./timeline-note.ts";
 
 /** The receiver of a message. */
 export interface Addressee {

@@ -3,10 +3,24 @@ import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { compareHands, hands } from "../base/hands.ts";
 import { english } from "../base/texts.ts";
-import type { TimelineNote } from "../runtime/timeline-note.ts";
+import type { TimelineNote } from "../runtime/service.ts";
 import { createMockRuntime, type MockPeer, mockAddressOf } from "../testing/mock-runtime.ts";
 import { createSeededRandom } from "../testing/seeded-random.ts";
-import { answerMs, challenge, chooseHand, commit, createRockPaperScissors, gameNote, gamesPerMinute, maxOpenGames, result, reveal, type ShownHand, sealOf, unseal } from "./rock-paper-scissors.ts";
+import {
+  answerMs,
+  challenge,
+  chooseHand,
+  commit,
+  createRockPaperScissors,
+  gameNote,
+  gamesPerMinute,
+  maxOpenGames,
+  result,
+  reveal,
+  type ShownHand,
+  sealOf,
+  unseal,
+} from "./rock-paper-scissors.ts";
 
 function scene({ mood = true, claimedId = "" } = {}) {
   const told: TimelineNote[] = [];

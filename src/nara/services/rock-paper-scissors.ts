@@ -18,9 +18,8 @@ import { createRateLimit } from "../base/rate-limit.ts";
 import { struct, text, type ValueOf } from "../codec/go-types.ts";
 import type { Personality } from "../identity/looks.ts";
 import { meshRequest } from "../runtime/message-patterns.ts";
-import { type Addressee, service } from "../runtime/service.ts";
+import { type Addressee, service, type TimelineNote } from "../runtime/service.ts";
 import { command, shortText } from "../runtime/service-api.ts";
-import type { TimelineNote } from "../runtime/timeline-note.ts";
 
 /** The games of rock-paper-scissors in which the user chose the hand. */
 export interface Score {

@@ -2,25 +2,24 @@
  * The clout of all naras, in order, with what changed it (`CloutView`), and what neighbours think of this
  * nara. Guides are asked for their opinions, and those of all others are estimated.
  */
+
+import type { Guide } from "../base/mesh-transport.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
 import type { Texts } from "../base/texts.ts";
+import { waitAtMost } from "../base/wait-at-most.ts";
 import { describeEvent, mentionsOf, type SyncEvent } from "../events/sync-event.ts";
+import type { Personality } from "../identity/looks.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { type FactReader, provenOnly } from "../ledger/queries.ts";
+import type { MeshClient } from "../mesh/client.ts";
+import { cloutAnswer } from "../mesh/endpoints/resident-endpoints.ts";
 import { isOnline, type Neighbour } from "../neighbours/neighbour.ts";
-import { type CloutGiver, dependsOnResonance } from "../projections/clout.ts";
+import { type CloutGiver, dependsOnResonance, expectedClout } from "../projections/clout.ts";
 import type { Projections } from "../projections/projections.ts";
 import type { CloutPlace } from "../services/own-clout/own-clout-view.ts";
-import { canGuessOpinions, cloutAccordingTo, type ScoresByGuide } from "./clout-of-others.ts";
-import type { CloutChange, CloutOpinion, CloutView } from "./view.ts";
-import type { Guide } from "../base/mesh-transport.ts";
-import { waitAtMost } from "../base/wait-at-most.ts";
-import type { Personality } from "../identity/looks.ts";
-import type { MeshClient } from "../mesh/client.ts";
-import { cloutAnswer } from "../mesh/endpoints/clout.ts";
-import { expectedClout } from "../projections/expected-clout.ts";
 import { keepsSocial, remembers, remembersPostcards } from "../trust/personality-filter.ts";
+import type { CloutChange, CloutOpinion, CloutView } from "./view.ts";
 
 export interface CloutLadderParts {
   readonly myName: string;

@@ -8,15 +8,14 @@ import { type Coordinate, isFinitePlace } from "../identity/barrio.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { type FactReader, provenOnly } from "../ledger/queries.ts";
 import type { Lives } from "../life/lives.ts";
-import { uptimePeriods } from "../life/uptime-periods.ts";
+import { uptimePeriods } from "../life/reports.ts";
 import { isOnline, type Neighbour } from "../neighbours/neighbour.ts";
+import type { CloutGiver } from "../projections/clout.ts";
 import type { Projections } from "../projections/projections.ts";
 import { distanceMs } from "../projections/proximity.ts";
-import type { CloutGiver } from "../projections/social-weight.ts";
 import type { ServiceContext } from "../runtime/service.ts";
-import { type CheckpointView, figuresView } from "../services/checkpoints/checkpoints-view.ts";
 import { isVerifiedVoter } from "../trust/checkpoint-proof.ts";
-import type { IgnoredTeases } from "../trust/ignored-teases.ts";
+import type { IgnoredTeases } from "../trust/intake.ts";
 import {
   type CloutLadderParts,
   canGuessOpinions,

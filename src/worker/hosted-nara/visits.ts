@@ -2,16 +2,16 @@
  * Remembers on this device what the nara knew at the end of the last visit, so that the page can show
  * it without a connection, and the nara can fetch what happened since. Only one visit is stored, with limited size.
  */
+
+import * as v from "valibot";
 import { minAbsenceMs } from "../../nara/base/limits.ts";
 import { msOf, nsOfMs } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { ownCloutView } from "../../nara/services/own-clout/own-clout-view.ts";
-import { isPersonal } from "../../nara/view/personal-entries.ts";
+import { isPersonal } from "../../nara/view/view-parts.ts";
 import type { KeyValues } from "../storage/database.ts";
-import { isConnected } from "./is-connected.ts";
-import * as v from "valibot";
 
 export interface Visits {
   /**

@@ -20,14 +20,12 @@ import type { MemoryProfile } from "../../identity/memory-mode.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
 import type { ZineExchange } from "../../mesh/endpoints/endpoint.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";
-import { newspaperIntervalS } from "../../neighbours/chattiness.ts";
+import { newspaperIntervalS } from "../../neighbours/buzz.ts";
 import { type Neighbours, reachableNeighbours } from "../../neighbours/neighbour.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
 import { createZineContents } from "../../sync/shareable-events.ts";
 import { type PrintedEvent, takeZine } from "../../sync/zine.ts";
 import { createDiscovery } from "./discovery.ts";
-import { firstRoundDelayMs, receiverCount, roundPauseMs, trustedReceiverCount } from "./rounds.ts";
-import type { ZineCounts } from "./zine-counts.ts";
 
 /** What the page shows about zines, counted since this nara started. Times are 0 for never. */
 export interface ZineCounts {

@@ -15,11 +15,18 @@
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { waitAtMost } from "../../base/wait-at-most.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
-import { isOnline, type Neighbour, canCall } from "../../neighbours/neighbour.ts";
+import { canCall, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
 import { maxAnswerDelayMs } from "../presence/howdy-coordinator.ts";
 import { exchangeNews, fetchPast } from "./exchange.ts";
-import { type CloutPlace, causeOf, cloutOrder, latestGain, type OwnCloutView, tenthsOf } from "./own-clout-view.ts";
+import {
+  type CloutPlace,
+  causeOf,
+  cloutOrder,
+  latestGain,
+  type OwnCloutView,
+  tenthsOf,
+} from "./own-clout-view.ts";
 
 export interface OwnCloutParts {
   readonly isNewborn: boolean;

@@ -13,6 +13,8 @@
  * about a failure, and can try another nara. Sources: docs/reference/protocol/mesh-runtime-checkpoints.md §2;
  * docs/reference/differences.md, Postcards and places.
  */
+
+import * as v from "valibot";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Crypto, KeyPair } from "../../base/ports.ts";
@@ -26,17 +28,32 @@ import { type Stamp, stamps } from "../../events/social-reasons.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
 import type { Postcard } from "../../mesh/protocol.ts";
-import { isExpectedToStayOnline, canCall } from "../../neighbours/neighbour.ts";
+import { canCall, isExpectedToStayOnline } from "../../neighbours/neighbour.ts";
 import { forward, type ServiceContext, service } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
 import type { Delivery } from "../gossip/direct.ts";
 import { findAccountable, hopsOf, newPostcard, signAsAuthor } from "./chain.ts";
-import { buzzOfHomecoming, buzzOfPassing, createJourneys, type JourneyReason, journeyPayload, journeySweepMs, receivePostcard } from "./journeys.ts";
+import {
+  buzzOfHomecoming,
+  buzzOfPassing,
+  createJourneys,
+  type JourneyReason,
+  journeyPayload,
+  journeySweepMs,
+  receivePostcard,
+} from "./journeys.ts";
 import { journeyComplete, noticeOf } from "./notice.ts";
 import { whyInvalidMessage } from "./postcard-text.ts";
 import { type Accountable, createPostcardHistory } from "./postcards-view.ts";
-import { type CarrierCandidate, forwardText, type NotTaken, rankNextCarriers, sendToFirstTaker, stuckText, wasCarried } from "./route.ts";
-import * as v from "valibot";
+import {
+  type CarrierCandidate,
+  forwardText,
+  type NotTaken,
+  rankNextCarriers,
+  sendToFirstTaker,
+  stuckText,
+  wasCarried,
+} from "./route.ts";
 
 export interface PostcardsParts {
   /** The name of this nara. */

@@ -3,6 +3,8 @@
  * Signed events are in the lives already when they arrive here. Howdys and newspapers have no date, so they are
  * only contacts.
  */
+
+import { setNewest } from "../../base/bounded-map.ts";
 import type { DropReason } from "../../base/drops.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
@@ -11,20 +13,22 @@ import { isEvidence, social } from "../../events/social.ts";
 import { oldestFirst, type SyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
 import { isAbsent, provenOnlineMs } from "../../life/fold.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
-import { hasToldStatus, isExpectedToStayOnline, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
-import type { NaraStatus, HostStats } from "../../neighbours/status.ts";
+import {
+  hasToldStatus,
+  isExpectedToStayOnline,
+  isOnline,
+  type Neighbour,
+} from "../../neighbours/neighbour.ts";
+import type { HostStats, NaraStatus } from "../../neighbours/status.ts";
+import { withoutBadTrend } from "../../neighbours/trend.ts";
 import type { Message } from "../../runtime/behaviour.ts";
 import type { EventArrival } from "../../runtime/service.ts";
-import { withoutBadTrend } from "../../neighbours/trend.ts";
 import { type Howdy, namesInHowdy } from "./howdy.ts";
-import type { HowdySender } from "./howdy-sender.ts";
 import { volunteerCount } from "./howdy-coordinator.ts";
-import { mergeStatus } from "./merge-status.ts";
+import type { HowdySender } from "./howdy-sender.ts";
 import { howdy, newspaper } from "./messages.ts";
 import type { Newspaper, NewspaperMemory } from "./newspaper.ts";
-import { createStartTimeVotes } from "./start-time-votes.ts";
 import type { PresenceState } from "./state.ts";
-import { setNewest } from "../../base/bounded-map.ts";
 
 export interface MessageHandlersParts {
   readonly howdySender: Pick<HowdySender, "answer" | "introduceMyself">;

@@ -31,7 +31,7 @@ import {
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { type NaraStatus, type StashFigures, zeroStatus } from "../../neighbours/status.ts";
 import type { Trend } from "../../neighbours/trend.ts";
-import type { RoundTrips } from "../../projections/round-trips.ts";
+import type { RoundTrips } from "../../projections/projections.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { Neighbourhood } from "./neighbourhood.ts";
 
