@@ -14,6 +14,7 @@ import type { CloutGiver } from "../projections/clout.ts";
 import type { Projections } from "../projections/projections.ts";
 import { distanceMs } from "../projections/proximity.ts";
 import type { ServiceContext } from "../runtime/service.ts";
+import { figuresView } from "../services/checkpoints/checkpoints-view.ts";
 import { isVerifiedVoter } from "../trust/checkpoint-proof.ts";
 import type { IgnoredTeases } from "../trust/intake.ts";
 import {
