@@ -1,7 +1,7 @@
 import { defineConfig } from "@playwright/test";
 import { ensureChromium } from "./tests/e2e/support/chromium.ts";
 
-/** Files that take minutes, or need other browsers. Their tests with the tag `@core` run with `npm test`. */
+/** Files that take minutes, or need other browsers. `npm run test:slow` runs them. */
 const slowFiles = "*.slow.spec.ts";
 
 export default defineConfig({
@@ -9,9 +9,8 @@ export default defineConfig({
   outputDir: "test-results/e2e",
   globalSetup: "./tests/e2e/support/build-if-needed.ts",
   projects: [
-    { name: "core", grep: /@core/ },
-    { name: "pages", testIgnore: slowFiles, grepInvert: /@core/ },
-    { name: "slow", testMatch: slowFiles, grepInvert: /@core/ },
+    { name: "default", testIgnore: slowFiles },
+    { name: "slow", testMatch: slowFiles },
   ],
   // On two slow cores, a test takes up to three times as long as it does alone.
   timeout: 180_000,

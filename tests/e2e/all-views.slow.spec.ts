@@ -1,13 +1,12 @@
 /** Checks every view with axe, on a laptop and on a phone, in light and dark. */
 import { expect, type Locator, type Page, test } from "@playwright/test";
 import { addressOf, type ViewName } from "../../src/shared/addresses.ts";
-import { complaintsOf } from "./support/axe.ts";
+import { expectNoComplaints } from "./support/axe.ts";
 import { createMemoryDump } from "./support/memory-dump.ts";
 import {
   firstNeighbourName,
   importMemories,
   naraNameOn,
-  navigateTo,
   openView,
   visit,
 } from "./support/nara-page.ts";
@@ -19,16 +18,6 @@ const server = serverForAllTests("--residents", "3", "--calm-residents");
 test.describe.configure({ timeout: 240_000 });
 
 const sheet = (page: Page): Locator => page.getByRole("dialog");
-
-async function expectNoComplaints(page: Page, view: string): Promise<void> {
-  for (const width of [1280, 390]) {
-    await page.setViewportSize({ width, height: 844 });
-    for (const colorScheme of ["light", "dark"] as const) {
-      await page.emulateMedia({ colorScheme });
-      expect.soft(await complaintsOf(page), `${view}, ${width} px, ${colorScheme}`).toEqual([]);
-    }
-  }
-}
 
 /** Opens a sheet, waits for this text in it, and checks it. */
 async function checkSheet(page: Page, address: string, text: string | RegExp = ""): Promise<void> {
@@ -47,14 +36,6 @@ async function openWithNeighbour(page: Page): Promise<string> {
   await visit(page, server.url);
   return firstNeighbourName(page);
 }
-
-test("axe finds no violation in any page", { tag: "@core" }, async ({ page }) => {
-  await openWithNeighbour(page);
-  for (const name of ["Home", "Post", "Me", "Neighbours"]) {
-    await navigateTo(page, name);
-    await expectNoComplaints(page, name);
-  }
-});
 
 test("a laptop and a phone show the whole map when it is chosen", async ({ page }) => {
   await openWithNeighbour(page);

@@ -46,9 +46,7 @@ async function replaceNews(page: Page, changes: Partial<EmbeddedNara>): Promise<
   );
 }
 
-test("one line shows a nara on another website, with a link to its page", {
-  tag: "@core",
-}, async ({ page }) => {
+test("one line shows a nara on another website, with a link to its page", async ({ page }) => {
   await page.goto(website.url);
   await expect(frameOn(page).getByText(shortName(name))).toBeVisible();
   await expect(page.getByRole("img", { name })).toBeHidden();

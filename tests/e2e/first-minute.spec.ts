@@ -16,33 +16,29 @@ test.afterEach(async () => {
 });
 
 for (const width of [1280, 390]) {
-  test(
-    `within a minute a newborn is named, drawn, greeted and has news, ${width} px wide`,
-    { tag: width === 390 ? "@core" : [] },
-    async ({ page }, testInfo) => {
-      test.setTimeout(60_000);
-      await page.setViewportSize({ width, height: 844 });
-      const tap = await listenToPlaza(server.plazaUrl);
-      const name = await visit(page, server.url);
-      await expect(page.locator(".pat .creature .eye").first()).toBeVisible();
-      const greeters = () => tap.greetersOf(name).length;
-      await expect.poll(greeters, { timeout: 50_000 }).toBeGreaterThanOrEqual(3);
-      await expect
-        .poll(() => timeline(page).count(), { timeout: 50_000 })
-        .toBeGreaterThanOrEqual(4);
-      await expect(page.getByRole("button", { name: "Skip the animation" })).toHaveCount(0);
-      for (const place of ["home", "street"] as const) {
-        if (place === "street") {
-          await page.getByRole("link", { name: "Neighbours", exact: true }).click();
-          const neighbour = neighbours(page).first();
-          await neighbour.scrollIntoViewIfNeeded();
-          await expect(neighbour.locator(".creature .body")).toBeVisible();
-        }
-        const path = testInfo.outputPath(`${place}-${width}.png`);
-        await page.screenshot({ path });
-        await testInfo.attach(`${place}, ${width} px wide`, { path });
+  test(`within a minute a newborn is named, drawn, greeted and has news, ${width} px wide`, async ({
+    page,
+  }, testInfo) => {
+    test.setTimeout(60_000);
+    await page.setViewportSize({ width, height: 844 });
+    const tap = await listenToPlaza(server.plazaUrl);
+    const name = await visit(page, server.url);
+    await expect(page.locator(".pat .creature .eye").first()).toBeVisible();
+    const greeters = () => tap.greetersOf(name).length;
+    await expect.poll(greeters, { timeout: 50_000 }).toBeGreaterThanOrEqual(3);
+    await expect.poll(() => timeline(page).count(), { timeout: 50_000 }).toBeGreaterThanOrEqual(4);
+    await expect(page.getByRole("button", { name: "Skip the animation" })).toHaveCount(0);
+    for (const place of ["home", "street"] as const) {
+      if (place === "street") {
+        await page.getByRole("link", { name: "Neighbours", exact: true }).click();
+        const neighbour = neighbours(page).first();
+        await neighbour.scrollIntoViewIfNeeded();
+        await expect(neighbour.locator(".creature .body")).toBeVisible();
       }
-      await tap.close();
-    },
-  );
+      const path = testInfo.outputPath(`${place}-${width}.png`);
+      await page.screenshot({ path });
+      await testInfo.attach(`${place}, ${width} px wide`, { path });
+    }
+    await tap.close();
+  });
 }

@@ -1,7 +1,7 @@
 /** Two friends write to each other, and the page shows where each letter is. */
-import { type Browser, expect, type Page, test } from "@playwright/test";
+import { expect, test } from "@playwright/test";
 import { complaintsOf } from "./support/axe.ts";
-import { ask, exposeWorkerPort } from "./support/commands.ts";
+import { ask, newPhone } from "./support/commands.ts";
 import { navigateTo, shortName, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
@@ -11,44 +11,6 @@ test.beforeEach(async () => {
   server = await startServer("--residents", "1", "--calm-residents");
 });
 test.afterEach(() => server.stop());
-
-/** A phone whose page keeps its port to the worker, and the number on the icon of the app. */
-async function newPhone(browser: Browser): Promise<Page> {
-  const context = await browser.newContext({ viewport: { width: 390, height: 844 } });
-  await exposeWorkerPort(context);
-  await context.addInitScript(() => {
-    navigator.setAppBadge = async (count) => {
-      document.documentElement.dataset.badge = String(count);
-    };
-  });
-  return context.newPage();
-}
-
-test("a letter reaches a friend, and its draft survives a failed save", { tag: "@core" }, async ({
-  browser,
-}) => {
-  const [ana, ben] = [await newPhone(browser), await newPhone(browser)];
-  await ana.goto(`${server.url}/invite`);
-  await ben.goto(await ana.locator("input[readonly]").inputValue());
-  await ben.getByRole("button", { name: "Accept" }).click();
-  const paper = ben.getByLabel("Your letter");
-  await paper.fill("Dear Ana");
-  await ana.keyboard.press("Escape");
-
-  const cdp = await ben.context().newCDPSession(ben);
-  await cdp.send("Storage.clearDataForOrigin", { origin: server.url, storageTypes: "indexeddb" });
-  await ben.getByRole("button", { name: "Send letter" }).click();
-  await expect(ben.getByText("Couldn't save that")).toBeVisible();
-  await expect(paper).toHaveValue("Dear Ana");
-
-  await ask(ben, "store-again", {});
-  await ben.getByRole("button", { name: "Send letter" }).click();
-  await ana.getByRole("link", { name: "A letter from" }).click();
-  await ana.getByRole("button", { name: "Tap to open" }).click();
-  await expect(ana.locator(".letter-text")).toHaveText(["Dear Ana"]);
-  await expect(ben.locator(".letter")).toHaveText([/Dear Ana.*Delivered/]);
-  await Promise.all([ana.context().close(), ben.context().close()]);
-});
 
 test("a letter waits for a friend who is away, and comes first when she returns", async ({
   browser,

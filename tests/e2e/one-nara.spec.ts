@@ -26,9 +26,9 @@ function naras(): readonly string[] {
   return names;
 }
 
-test("three tabs are one nara on the plaza, which says chau when the last one closes", {
-  tag: "@core",
-}, async ({ context }) => {
+test("three tabs are one nara on the plaza, which says chau when the last one closes", async ({
+  context,
+}) => {
   const tabs = [await context.newPage(), await context.newPage(), await context.newPage()];
   const names = await Promise.all(tabs.map((tab) => visit(tab, server.url)));
   const name = names[0]!;
@@ -60,7 +60,7 @@ test("another browser profile is another nara, and the two see each other", asyn
   await yours.close();
 });
 
-test("a reload keeps soul and name", { tag: "@core" }, async ({ page }) => {
+test("a reload keeps soul and name", async ({ page }) => {
   const name = await visit(page, server.url);
   await page.reload();
   expect(await naraNameOn(page)).toBe(name);

@@ -1,75 +1,13 @@
 /** The installed app (docs/explanation/phone-app.md). */
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import {
-  type BrowserContext,
-  chromium,
-  expect,
-  type LaunchOptions,
-  type Page,
-  test,
-} from "@playwright/test";
-import {
-  firstNeighbourName,
-  naraNameOn,
-  neighbourLink,
-  visit,
-  visitAfterBirth,
-} from "./support/nara-page.ts";
+import { expect } from "@playwright/test";
+import { test, visitIsStored } from "./support/installable-browser.ts";
+import { visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer } from "./support/server.ts";
 
-let profile: string;
-let browser: BrowserContext;
-
-// Chromium installs no apps in the private windows of the other tests.
-test.beforeEach(async ({ launchOptions }) => {
-  profile = mkdtempSync(join(tmpdir(), "nara-profile-"));
-  browser = await openBrowser(launchOptions);
-});
-
-const openBrowser = (options: LaunchOptions): Promise<BrowserContext> =>
-  chromium.launchPersistentContext(profile, { ...options, serviceWorkers: "allow" });
-
-test.afterEach(async () => {
-  await browser.close();
-  rmSync(profile, { recursive: true, force: true });
-});
-
-test(
-  "the app can be installed, and opens when the server is stopped",
-  { tag: "@core" },
-  async ({ launchOptions }, testInfo) => {
-    const server = await startServer("--residents", "1");
-    const page = await browser.newPage();
-    const name = await visitAfterBirth(page, server.url);
-    const devTools = await browser.newCDPSession(page);
-    const { installabilityErrors } = await devTools.send("Page.getInstallabilityErrors");
-    expect(installabilityErrors).toEqual([]);
-
-    const neighbour = await firstNeighbourName(page);
-    await page.evaluate(() => navigator.serviceWorker.ready);
-    await visitIsStored(page);
-    await server.stop();
-    await browser.close();
-
-    browser = await openBrowser(launchOptions);
-    const app = await browser.newPage();
-    await app.goto(`${server.url}/?from=launcher`);
-    expect(await naraNameOn(app)).toBe(name);
-    await expect(app.getByText("No connection.", { exact: true })).toBeVisible();
-    await app.getByRole("link", { name: "Neighbours", exact: true }).click();
-    await expect(app.getByRole("region", { name: /^Your last visit/ })).toBeVisible();
-    for (const width of [390, 1280]) {
-      await app.setViewportSize({ width, height: 844 });
-      await app.screenshot({ path: testInfo.outputPath(`offline-${width}.png`), fullPage: true });
-    }
-    await neighbourLink(app, neighbour).click();
-    await expect(app.getByRole("dialog")).toContainText("Seen on your last visit");
-  },
-);
-
-test("shared text becomes a draft without a connection, and is not sent", async () => {
+test("shared text becomes a draft without a connection, and is not sent", async ({
+  openBrowser,
+}) => {
+  const browser = await openBrowser();
   const server = await startServer("--residents", "0");
   const page = await browser.newPage();
   await visitAfterBirth(page, server.url);
@@ -89,14 +27,15 @@ test("shared text becomes a draft without a connection, and is not sent", async 
   await expect(send).toBeEnabled();
 });
 
-test("a visit on the second day offers recovery once", async ({ launchOptions }) => {
+test("a visit on the second day offers recovery once", async ({ openBrowser }) => {
+  let browser = await openBrowser();
   const server = await startServer("--residents", "1");
   const page = await browser.newPage();
   await visitAfterBirth(page, server.url);
   await visitIsStored(page);
   await browser.close();
 
-  browser = await openBrowser(launchOptions);
+  browser = await openBrowser();
   const later = await browser.newPage();
   await later.clock.install({ time: Date.now() + 24 * 3_600_000 });
   await visit(later, server.url);
@@ -107,16 +46,3 @@ test("a visit on the second day offers recovery once", async ({ launchOptions })
   await expect(later.getByText("Set up recovery")).toHaveCount(0);
   await server.stop();
 });
-
-/** Waits until the browser has stored what the nara knows: after 10 s, or a minute later (src/worker/hosted-nara/visits.ts). */
-async function visitIsStored(page: Page): Promise<void> {
-  const isStored = () =>
-    new Promise((resolve) => {
-      const database = indexedDB.open("nara");
-      database.onsuccess = () => {
-        const stored = database.result.transaction("keep").objectStore("keep").get("last visit");
-        stored.onsuccess = () => resolve(stored.result !== undefined);
-      };
-    });
-  await expect.poll(() => page.evaluate(isStored), { timeout: 90_000 }).toBe(true);
-}

@@ -49,9 +49,9 @@ async function moveIn(browser: Browser): Promise<{ page: Page; name: string }> {
   return { page, name: await visitAfterBirth(page, server.url) };
 }
 
-test("a postcard travels through residents and another page, and returns with all stamps", {
-  tag: "@core",
-}, async ({ browser }) => {
+test("a postcard travels through residents and another page, and returns with all stamps", async ({
+  browser,
+}) => {
   await open(3);
   const alice = await moveIn(browser);
   const bob = await moveIn(browser);

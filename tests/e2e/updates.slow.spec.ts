@@ -1,63 +1,14 @@
 /** Pages follow the build of their server (docs/explanation/updates.md). */
-import { rmSync } from "node:fs";
-import { expect, type Page, test } from "@playwright/test";
-import { type Gateway, startGateway } from "./support/gateway.ts";
-import { naraNameOn, openView, visit, visitAfterBirth } from "./support/nara-page.ts";
-import { copyAsNextBuild } from "./support/next-build.ts";
-import { startServer, startServerOf, type TestServer } from "./support/server.ts";
+import { expect, type Page } from "@playwright/test";
+import { naraNameOn, visit } from "./support/nara-page.ts";
+import { appIsStored, test } from "./support/two-builds.ts";
 
-test.use({ serviceWorkers: "allow" });
-
-let nextBuild: string;
-let present: TestServer;
-let next: TestServer;
-let gateway: Gateway;
-
-test.beforeEach(async () => {
-  nextBuild = copyAsNextBuild();
-  [present, next] = await Promise.all([
-    startServer("--residents", "1"),
-    startServerOf(nextBuild, "--residents", "0"),
-  ]);
-  gateway = await startGateway(present.url);
-});
-test.afterEach(async () => {
-  await Promise.all([gateway.stop(), present.stop(), next.stop()]);
-  rmSync(nextBuild, { recursive: true });
-});
-
-test("opening a link updates all tabs, which keep their addresses, drafts and memories", {
-  tag: "@core",
-}, async ({ page, context }) => {
-  const name = await visitAfterBirth(page, gateway.url);
-  await openView(page, "/under-the-hood/events");
-  const memories = page.getByRole("region", { name: "Events, newest first" });
-  const firstEvent = await memories.getByRole("link").last().getAttribute("href");
-  await page.keyboard.press("Escape");
-  await appIsStored(page);
-  await openView(page, "/post");
-  await page.getByLabel("Message").fill("hello");
-  await openView(page, "/notebook");
-  await page.getByLabel("Your note").fill("milk");
-
-  gateway.forwardTo(next.url);
-  const reloaded = page.waitForEvent("load");
-  const other = await context.newPage();
-  await other.goto(`${gateway.url}/about#fragment`);
-  await reloaded;
-  expect(await naraNameOn(page)).toBe(name);
-  await expect(page.getByLabel("Your note")).toHaveValue("milk");
-  await page.getByRole("button", { name: "Discard changes" }).click();
-  await page.keyboard.press("Escape");
-  await openView(page, "/post");
-  await expect(page.getByLabel("Message")).toHaveValue("hello");
-  // The new server has no residents, so nobody else could have told the nara about this event.
-  await openView(page, "/under-the-hood/events");
-  await expect(memories.locator(`a[href="${firstEvent}"]`)).toBeVisible();
-  await expect(other).toHaveURL(`${gateway.url}/about#fragment`);
-});
-
-test("a page follows a rollback, but only after the hold-down time", async ({ page }) => {
+test("a page follows a rollback, but only after the hold-down time", async ({
+  page,
+  gateway,
+  present,
+  next,
+}) => {
   const name = await visit(page, gateway.url);
   await appIsStored(page);
   gateway.forwardTo(next.url);
@@ -85,7 +36,7 @@ test("a page follows a rollback, but only after the hold-down time", async ({ pa
   expect(await naraNameOn(page)).toBe(name);
 });
 
-test("a link with a secret is used only by the new build", async ({ page }) => {
+test("a link with a secret is used only by the new build", async ({ page, gateway, next }) => {
   await visit(page, gateway.url);
   await appIsStored(page);
   gateway.forwardTo(next.url);
@@ -102,6 +53,9 @@ test.describe("without a service worker, as in an embed", () => {
   test("all tabs follow the one that was loaded last, also after a rollback", async ({
     page,
     context,
+    gateway,
+    present,
+    next,
   }) => {
     const name = await visit(page, gateway.url);
     for (const server of [next, present]) {
@@ -113,13 +67,6 @@ test.describe("without a service worker, as in an embed", () => {
     }
   });
 });
-
-const appIsStored = async (page: Page): Promise<void> => {
-  await naraNameOn(page);
-  await expect
-    .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state))
-    .toBe("activated");
-};
 
 async function resumeAndReload(page: Page): Promise<void> {
   const reloaded = page.waitForEvent("load");

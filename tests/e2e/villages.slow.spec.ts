@@ -64,9 +64,7 @@ async function playHand(frame: FrameLocator, hand: string): Promise<void> {
   await expect(frame.getByRole("status")).toContainText(result);
 }
 
-test("readers of a website are neighbours, and those of another website are not", {
-  tag: "@core",
-}, async () => {
+test("readers of a website are neighbours, and those of another website are not", async () => {
   const [one, other] = [await visit(), await visit()];
   const elsewhere = await visit(website.url.replace("localhost", "news.localhost"));
   const [name, stranger] = [await choose(one, other), await ownName(elsewhere)];

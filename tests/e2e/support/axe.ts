@@ -1,5 +1,5 @@
 /** Checks a page with axe. */
-import type { Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import axe from "axe-core";
 
 /** One line for each rule of accessibility that the page breaks. */
@@ -13,4 +13,15 @@ export async function complaintsOf(page: Page): Promise<readonly string[]> {
       ({ id, help, nodes }) => `${id}: ${help} (${nodes.map(({ target }) => target).join(", ")})`,
     );
   });
+}
+
+/** Checks the present view on a laptop and on a phone, in light and dark. */
+export async function expectNoComplaints(page: Page, view: string): Promise<void> {
+  for (const width of [1280, 390]) {
+    await page.setViewportSize({ width, height: 844 });
+    for (const colorScheme of ["light", "dark"] as const) {
+      await page.emulateMedia({ colorScheme });
+      expect.soft(await complaintsOf(page), `${view}, ${width} px, ${colorScheme}`).toEqual([]);
+    }
+  }
 }

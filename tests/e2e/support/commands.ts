@@ -1,5 +1,5 @@
 /** Sends commands straight to the nara of a page, for steps that are not under test. */
-import type { BrowserContext, Page } from "@playwright/test";
+import type { Browser, BrowserContext, Page } from "@playwright/test";
 import type { CommandInputs, CommandName, CommandResults } from "../../../src/worker/protocol.ts";
 
 /** Call it before opening a page that `ask` will use. */
@@ -28,3 +28,15 @@ export const ask = <Name extends CommandName>(page: Page, name: Name, input: Com
       }),
     JSON.stringify({ name, input }),
   ) as Promise<CommandResults[Name]>;
+
+/** A phone whose page keeps its port to the worker, and the number on the icon of the app. */
+export async function newPhone(browser: Browser): Promise<Page> {
+  const context = await browser.newContext({ viewport: { width: 390, height: 844 } });
+  await exposeWorkerPort(context);
+  await context.addInitScript(() => {
+    navigator.setAppBadge = async (count) => {
+      document.documentElement.dataset.badge = String(count);
+    };
+  });
+  return context.newPage();
+}

@@ -1,0 +1,37 @@
+/** Every view has an address (docs/explanation/layout.md, Addresses). */
+import { expect, type Page, test } from "@playwright/test";
+import { firstNeighbourName, neighbours, visitAfterBirth } from "./support/nara-page.ts";
+import { serverForAllTests } from "./support/shared-server.ts";
+
+const server = serverForAllTests("--residents", "1");
+
+test.use({ reducedMotion: "no-preference" });
+
+const pathOf = (page: Page): string => new URL(page.url()).pathname;
+const sheet = (page: Page) => page.getByRole("dialog");
+
+test("Back closes a sheet, Forward opens it again, and Escape closes all sheets", async ({
+  page,
+}) => {
+  await visitAfterBirth(page, server.url);
+  await page.getByRole("link", { name: "Neighbours", exact: true }).click();
+  await expect(page.getByRole("region", { name: "Residents" })).toBeVisible();
+  const card = neighbours(page).getByRole("link");
+  const name = await firstNeighbourName(page);
+  await card.click();
+  await expect(sheet(page)).toHaveAccessibleName(new RegExp(`${name}$`));
+  expect(pathOf(page)).toBe(`/nara/${name}`);
+
+  await page.goBack();
+  await expect(sheet(page)).toHaveCount(0);
+  await expect(card).toBeFocused();
+  await page.goForward();
+  await expect(sheet(page)).toHaveAccessibleName(new RegExp(`${name}$`));
+
+  await sheet(page).getByRole("link", { name: "Under the hood" }).click();
+  await expect(sheet(page)).toHaveAccessibleName("Under the hood");
+  await expect(sheet(page).getByLabel("Inspect")).toHaveValue(name);
+  await page.keyboard.press("Escape");
+  await expect(sheet(page)).toHaveCount(0);
+  await expect.poll(() => pathOf(page)).toBe("/neighbours");
+});

@@ -1,0 +1,36 @@
+/** Dreams on Home and in the album (docs/explanation/dreams.md). */
+import { expect, test } from "@playwright/test";
+import { complaintsOf } from "./support/axe.ts";
+import { returnAfterDays } from "./support/calendar.ts";
+import { visitAfterBirth } from "./support/nara-page.ts";
+import { serverForAllTests } from "./support/shared-server.ts";
+
+const server = serverForAllTests("--residents", "3", "--calm-residents");
+
+test.use({ viewport: { width: 390, height: 800 } });
+
+test("a return on another day shows one dream, which stays in the album", async ({ page }) => {
+  await visitAfterBirth(page, server.url);
+  await expect(page.locator(".hill > li").first()).toBeVisible();
+  await returnAfterDays(page, 1);
+  const dream = page.getByRole("region", { name: "Today's dream" });
+  await expect(dream).toContainText("Last night's dream · New place, 1 of 24");
+  const title = (await dream.getByRole("img").getAttribute("alt")) ?? "";
+  const caption = (await dream.locator(".dream-caption").textContent()) ?? "";
+  await expect(dream.getByRole("button", { name: /^Good/ })).toBeInViewport();
+  expect(await complaintsOf(page)).toEqual([]);
+  await dream.getByRole("button", { name: /^Good/ }).click();
+  await expect(dream).toBeHidden();
+
+  await page.goto(`${server.url}/album`);
+  const album = page.getByRole("dialog", { name: "Album" });
+  await expect(album.getByRole("heading", { name: "Dreams 1 of 24" })).toBeVisible();
+  await expect(album).toContainText("with two friends");
+  await expect(dream).toBeHidden();
+  await album.getByRole("img", { name: title }).click();
+  await expect(album).toContainText(caption);
+  expect(await complaintsOf(page)).toEqual([]);
+  const download = page.waitForEvent("download");
+  await album.getByRole("button", { name: "Share" }).click();
+  expect((await download).suggestedFilename()).toMatch(/^nara-dream-.+\.png$/);
+});

@@ -1,0 +1,41 @@
+/** The installed app (docs/explanation/phone-app.md). */
+import { expect } from "@playwright/test";
+import { test, visitIsStored } from "./support/installable-browser.ts";
+import {
+  firstNeighbourName,
+  naraNameOn,
+  neighbourLink,
+  visitAfterBirth,
+} from "./support/nara-page.ts";
+import { startServer } from "./support/server.ts";
+
+test("the app can be installed, and opens when the server is stopped", async ({
+  openBrowser,
+}, testInfo) => {
+  const browser = await openBrowser();
+  const server = await startServer("--residents", "1");
+  const page = await browser.newPage();
+  const name = await visitAfterBirth(page, server.url);
+  const devTools = await browser.newCDPSession(page);
+  const { installabilityErrors } = await devTools.send("Page.getInstallabilityErrors");
+  expect(installabilityErrors).toEqual([]);
+
+  const neighbour = await firstNeighbourName(page);
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  await visitIsStored(page);
+  await server.stop();
+  await browser.close();
+
+  const app = await (await openBrowser()).newPage();
+  await app.goto(`${server.url}/?from=launcher`);
+  expect(await naraNameOn(app)).toBe(name);
+  await expect(app.getByText("No connection.", { exact: true })).toBeVisible();
+  await app.getByRole("link", { name: "Neighbours", exact: true }).click();
+  await expect(app.getByRole("region", { name: /^Your last visit/ })).toBeVisible();
+  for (const width of [390, 1280]) {
+    await app.setViewportSize({ width, height: 844 });
+    await app.screenshot({ path: testInfo.outputPath(`offline-${width}.png`), fullPage: true });
+  }
+  await neighbourLink(app, neighbour).click();
+  await expect(app.getByRole("dialog")).toContainText("Seen on your last visit");
+});

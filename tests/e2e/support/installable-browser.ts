@@ -1,0 +1,33 @@
+/** Chromium installs no apps in the private windows of the other tests, so these use a persistent profile. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type BrowserContext, test as base, chromium, expect, type Page } from "@playwright/test";
+
+/** `openBrowser` opens the same profile each time. Close the browser before you open it again. */
+export const test = base.extend<{ openBrowser: () => Promise<BrowserContext> }>({
+  async openBrowser({ launchOptions }, use) {
+    const profile = mkdtempSync(join(tmpdir(), "nara-profile-"));
+    let browser: BrowserContext | undefined;
+    await use(async () => {
+      const options = { ...launchOptions, serviceWorkers: "allow" } as const;
+      browser = await chromium.launchPersistentContext(profile, options);
+      return browser;
+    });
+    await browser?.close();
+    rmSync(profile, { recursive: true, force: true });
+  },
+});
+
+/** Waits until the browser has stored what the nara knows: after 10 s, or a minute later (src/worker/hosted-nara/visits.ts). */
+export async function visitIsStored(page: Page): Promise<void> {
+  const isStored = () =>
+    new Promise((resolve) => {
+      const database = indexedDB.open("nara");
+      database.onsuccess = () => {
+        const stored = database.result.transaction("keep").objectStore("keep").get("last visit");
+        stored.onsuccess = () => resolve(stored.result !== undefined);
+      };
+    });
+  await expect.poll(() => page.evaluate(isStored), { timeout: 90_000 }).toBe(true);
+}

@@ -1,0 +1,35 @@
+/** Two servers with different builds, behind a gateway that forwards to the first one. */
+import { rmSync } from "node:fs";
+import { test as base, expect, type Page } from "@playwright/test";
+import { type Gateway, startGateway } from "./gateway.ts";
+import { naraNameOn } from "./nara-page.ts";
+import { copyAsNextBuild } from "./next-build.ts";
+import { startServer, startServerOf, type TestServer } from "./server.ts";
+
+export const test = base.extend<{ present: TestServer; next: TestServer; gateway: Gateway }>({
+  serviceWorkers: "allow",
+  async present({ browserName: _ }, use) {
+    const server = await startServer("--residents", "1");
+    await use(server);
+    await server.stop();
+  },
+  async next({ browserName: _ }, use) {
+    const build = copyAsNextBuild();
+    const server = await startServerOf(build, "--residents", "0");
+    await use(server);
+    await server.stop();
+    rmSync(build, { recursive: true });
+  },
+  async gateway({ present }, use) {
+    const gateway = await startGateway(present.url);
+    await use(gateway);
+    await gateway.stop();
+  },
+});
+
+export const appIsStored = async (page: Page): Promise<void> => {
+  await naraNameOn(page);
+  await expect
+    .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state))
+    .toBe("activated");
+};

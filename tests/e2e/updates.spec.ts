@@ -1,0 +1,38 @@
+/** Pages follow the build of their server (docs/explanation/updates.md). */
+import { expect } from "@playwright/test";
+import { naraNameOn, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { appIsStored, test } from "./support/two-builds.ts";
+
+test("opening a link updates all tabs, which keep their addresses, drafts and memories", async ({
+  page,
+  context,
+  gateway,
+  next,
+}) => {
+  const name = await visitAfterBirth(page, gateway.url);
+  await openView(page, "/under-the-hood/events");
+  const memories = page.getByRole("region", { name: "Events, newest first" });
+  const firstEvent = await memories.getByRole("link").last().getAttribute("href");
+  await page.keyboard.press("Escape");
+  await appIsStored(page);
+  await openView(page, "/post");
+  await page.getByLabel("Message").fill("hello");
+  await openView(page, "/notebook");
+  await page.getByLabel("Your note").fill("milk");
+
+  gateway.forwardTo(next.url);
+  const reloaded = page.waitForEvent("load");
+  const other = await context.newPage();
+  await other.goto(`${gateway.url}/about#fragment`);
+  await reloaded;
+  expect(await naraNameOn(page)).toBe(name);
+  await expect(page.getByLabel("Your note")).toHaveValue("milk");
+  await page.getByRole("button", { name: "Discard changes" }).click();
+  await page.keyboard.press("Escape");
+  await openView(page, "/post");
+  await expect(page.getByLabel("Message")).toHaveValue("hello");
+  // The new server has no residents, so nobody else could have told the nara about this event.
+  await openView(page, "/under-the-hood/events");
+  await expect(memories.locator(`a[href="${firstEvent}"]`)).toBeVisible();
+  await expect(other).toHaveURL(`${gateway.url}/about#fragment`);
+});

@@ -1,0 +1,24 @@
+/** The readers of a website are naras in its village (docs/how-to/embedding.md). */
+import { expect, test } from "@playwright/test";
+import { shortName } from "./support/nara-page.ts";
+import { serverForAllTests } from "./support/shared-server.ts";
+import { startWebsite } from "./support/website.ts";
+
+const server = serverForAllTests("--residents", "1", "--mesh-ports", "off");
+
+test("two readers of a website meet, and one teases the other", async ({ browser }) => {
+  const website = await startWebsite();
+  website.html = `<script src="${server.url}/embed.js" async></script>`;
+  const visit = async () => {
+    const page = await browser.newPage();
+    await page.goto(website.url);
+    return page.frameLocator("nara-embed iframe");
+  };
+  const [teaser, teased] = [await visit(), await visit()];
+  const name = (await teased.locator("li.me").getAttribute("data-nara")) ?? "";
+  await teaser.getByRole("button", { name: shortName(name) }).click();
+  await teaser.getByRole("button", { name: "Tease" }).click();
+  await expect(teased.getByRole("status")).toContainText("teases you");
+  await Promise.all(browser.contexts().map((context) => context.close()));
+  website.stop();
+});
