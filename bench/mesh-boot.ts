@@ -16,7 +16,7 @@ import { memoryProfile } from "../src/nara/identity/memory-mode.ts";
 import { bindSoul } from "../src/nara/identity/soul.ts";
 import { createNara, type Nara } from "../src/nara/nara.ts";
 import { remembers } from "../src/nara/trust/personality-filter.ts";
-import { createResidentNara } from "../src/server/residents/resident-nara.ts";
+import { createResidentNara } from "../src/server/residents/node-host.ts";
 import { freePortRange } from "./built-server.ts";
 import { mixWithRealSignatures } from "./event-mix.ts";
 import { serveParent, startProcess, startServerWith } from "./mesh-processes.ts";

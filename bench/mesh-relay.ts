@@ -13,7 +13,7 @@ import type { MeshHandler } from "../src/nara/base/mesh-transport.ts";
 import { createIdentity } from "../src/nara/identity/identity.ts";
 import { bindSoul } from "../src/nara/identity/soul.ts";
 import { limits } from "../src/server/base/limits.ts";
-import { createResidentNara } from "../src/server/residents/resident-nara.ts";
+import { createResidentNara } from "../src/server/residents/node-host.ts";
 import { freePortRange } from "./built-server.ts";
 import { createKeepAliveAgent, sendAsFastAsPossible, sendAtRate } from "./mesh-load.ts";
 import {

@@ -2,6 +2,8 @@
  * Measures a whole memory's way in, on this engine: pages of events as JSON text are read, verified
  * and merged, next to WebCrypto verifying the same signatures and nothing else.
  */
+
+import pLimit from "p-limit";
 import { createSystemClock } from "../src/adapters/clock.ts";
 import { createNobleCrypto } from "../src/adapters/crypto/noble-crypto.ts";
 import { chooseCrypto } from "../src/adapters/crypto/web-crypto.ts";
@@ -19,7 +21,6 @@ import {
 import { createEventGate } from "../src/nara/trust/gate.ts";
 import { createIntake } from "../src/nara/trust/intake.ts";
 import { createKeyring } from "../src/nara/trust/keyring.ts";
-import { inParallel } from "../src/server/residents/in-parallel.ts";
 import { type EventMix, type MixedNara, mixWithRealSignatures } from "./event-mix.ts";
 import { longestPauseMs } from "./longest-pause.ts";
 import { type RawClaim, rawClaims, rawVerify } from "./raw-verify.ts";
@@ -85,7 +86,7 @@ async function measurePause(
     const run = createMergeRun(port, known);
     pausesMs.push(
       await longestPauseMs(async () => {
-        await inParallel(pages, parallelPages, run.take);
+        await pLimit(parallelPages).map(pages, (page) => run.take(page));
       }),
     );
   }
@@ -129,7 +130,7 @@ async function measureRound(pages: readonly string[], claims: readonly RawClaim[
     };
     const rawFirst = start % (2 * pagesPerTurn) === 0;
     rawMs += rawFirst ? await durationMs(verifyRaw) : 0;
-    mergedMs += await durationMs(() => inParallel(turn, parallelPages, run.take));
+    mergedMs += await durationMs(() => pLimit(parallelPages).map(turn, (page) => run.take(page)));
     rawMs += rawFirst ? 0 : await durationMs(verifyRaw);
   }
   const events = pages.length * maxSyncEvents;

@@ -27,9 +27,7 @@ import {
 import { personNamed } from "../src/nara/testing/mesh-nara.ts";
 import { createSeededRandom } from "../src/nara/testing/seeded-random.ts";
 import { createSimulatedCrypto } from "../src/nara/testing/simulated-crypto.ts";
-import { startDailyLife } from "../src/server/residents/daily-life.ts";
-import { createTroupe } from "../src/server/residents/troupe.ts";
-import { createWelcome } from "../src/server/residents/welcome.ts";
+import { createTroupe, createWelcome, startDailyLife } from "../src/server/residents/troupe.ts";
 import { browserHost } from "../tests/support/lively-village.ts";
 import { createNetwork, type Network, seedOf } from "../tests/support/network.ts";
 import type { BenchOptions } from "./options.ts";

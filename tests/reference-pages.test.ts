@@ -16,7 +16,7 @@ import {
 import type { Rate } from "../src/server/base/token-bucket.ts";
 import { usage } from "../src/server/options/given-options.ts";
 import { optionRows } from "../src/server/options/option-table.ts";
-import type { Growth } from "../src/server/store/daily-quota.ts";
+import type { Growth } from "../src/server/store/capacity.ts";
 
 type Limit = Growth | number | Rate | { readonly keptMs: number; readonly maxEntries: number };
 type Units = readonly (readonly [size: number, name: string])[];

@@ -3,12 +3,12 @@ import { dirname, join } from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { createNaraWebApi } from "../nara/nara-web-api.ts";
-/** The `nara-tab` command: the page, a plaza and a few naras in one process. `--help` lists the options. */
-import { errorCode } from "./base/error-code.ts";
-import { createNodeHost } from "./residents/node-host.ts";
-import { createResidentNara } from "./residents/resident-nara.ts";
+import { errorCode } from "./base/file-system.ts";
+import { createNodeHost, createResidentNara } from "./residents/node-host.ts";
 import { run } from "./run.ts";
 import { startServer } from "./server.ts";
+
+/** The `nara-tab` command: the page, a plaza and a few naras in one process. `--help` lists the options. */
 
 /** The build puts the page beside the server. */
 const pageFolder = join(dirname(fileURLToPath(import.meta.url)), "..", "page");

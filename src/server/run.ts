@@ -1,13 +1,14 @@
 /** Runs the server as a program: reads options, prints lines, handles signals and exits. */
+import encodeQR from "qr";
 import type { Outcome } from "../nara/base/outcome.ts";
 import type { Log } from "../nara/base/ports.ts";
 import { describeCommands, parseCommandLine, runCommand } from "./admin/cli.ts";
 import type { StandardStreams } from "./admin/command.ts";
-import { banner } from "./banner.ts";
+import { createLog, jsonLine, oneLine } from "./base/context.ts";
 import { limits } from "./base/limits.ts";
-import { createLog, jsonLine, oneLine } from "./base/log.ts";
 import { type Options, parseOptions } from "./options/options.ts";
 import type { RunningServer } from "./server.ts";
+import { findDomainChange } from "./web/domain-change.ts";
 
 /** What the program needs from its process. Tests replace it. */
 export interface ProcessPorts {
@@ -106,4 +107,52 @@ export async function run(ports: ProcessPorts, start: StartServer): Promise<void
   if (isJson) return ports.print(jsonLine(running, { url, plazaAddresses, residents, webApis }));
   ports.print(banner(server, options));
   if (options.readOnly) ports.print("  The residents are read-only, so pages do not see them.\n");
+}
+
+type BannerParts = Pick<RunningServer, "url" | "plazaAddresses" | "residents" | "webApis">;
+
+export function banner(
+  { url, plazaAddresses, residents, webApis }: BannerParts,
+  options: Pick<Options, "host" | "publicUrl" | "origin" | "lanAddresses">,
+): string {
+  const { host, lanAddresses } = options;
+  const [publicUrl] = options.publicUrl;
+  const retired = findDomainChange(options)?.retired ?? [];
+  const names = residents.length === 0 ? "nobody yet: you will be the first" : residents.join(", ");
+  const where = ["0.0.0.0", "::"].includes(host) ? " on all networks" : "";
+  const lines = [
+    "",
+    `The server is running${where}${publicUrl === undefined ? "." : ` at ${url}`}`,
+    "",
+    `Open ${publicUrl ?? url} and you are a nara.`,
+    ...retired.map((origin) => `Visitors of ${origin} move there with their naras.`),
+    "",
+    ...linesForPhones(lanAddresses.map((address) => withHost(url, address))),
+    `plaza      ${plazaAddresses.join("  ")}`,
+    `residents  ${names}`,
+    ...(webApis.length === 0 ? [] : [`web API    ${webApis.join("  ")}`]),
+    "",
+    "Press Ctrl+C to stop.",
+    "",
+  ];
+  return lines.map((line) => line && `  ${line}`).join("\n");
+}
+
+function linesForPhones([url, ...others]: readonly string[]): readonly string[] {
+  if (url === undefined) return [];
+  return [
+    `On a phone in the same network, scan this code or open ${url}`,
+    ...(others.length === 0 ? [] : [`If that does not open, try ${others.join(" or ")}`]),
+    "",
+    ...encodeQR(url, "ascii").split("\n"),
+    ...(url.startsWith("https:")
+      ? []
+      : ["Installing the app, using it offline and scanning codes in it need HTTPS.", ""]),
+  ];
+}
+
+function withHost(url: string, host: string): string {
+  const changed = new URL(url);
+  changed.hostname = host;
+  return changed.href;
 }

@@ -2,7 +2,6 @@
  * The whole server, as a list of its parts (docs/explanation/server.md). They start from top to bottom, and
  * stop in the opposite order, also if one of them cannot start.
  */
-
 import type { Server as HttpsServer } from "node:https";
 import type { Server } from "node:net";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
@@ -12,24 +11,20 @@ import type { MemoryProfile } from "../nara/identity/memory-mode.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
 import { serveStatus } from "./admin/status.ts";
 import { createApi } from "./api/api.ts";
-import { openPushNotifier } from "./api/push-notifier.ts";
+import { openPushNotifier } from "./api/push.ts";
 import { createContext } from "./base/context.ts";
 import type { MetricsSample } from "./base/metrics.ts";
 import { createCensus } from "./cluster/census.ts";
 import { openCluster } from "./cluster/cluster.ts";
 import { openBlocklist } from "./entry/blocklist.ts";
-import { readCertificate, renewCertificate } from "./entry/certificate.ts";
-import { hostAndPort, listenOn } from "./entry/listen.ts";
+import { hostAndPort, listenOn, readCertificate, renewCertificate } from "./entry/http-server.ts";
 import { createRequestRules } from "./entry/request-rules.ts";
-import type { SourceLimits } from "./entry/source.ts";
-import { createSources } from "./entry/sources.ts";
+import { createSources, type SourceLimits } from "./entry/sources.ts";
 import { openErasures } from "./erasure/erasures.ts";
 import type { Options } from "./options/options.ts";
-import { openBridge } from "./plaza/bridge.ts";
-import { createHomes } from "./plaza/homes.ts";
-import { createTcpServer } from "./plaza/tcp-server.ts";
-import { openUplink } from "./plaza/uplink.ts";
-import { createVillages, type VillageResidents } from "./plaza/villages.ts";
+import { createTcpServer, labelOf } from "./plaza/plaza.ts";
+import { openBridge, openUplink } from "./plaza/uplink.ts";
+import { createHomes, createVillages, type VillageResidents } from "./plaza/villages.ts";
 import { createPushEgress } from "./relay/egress.ts";
 import { openInternetOf, resolveHost } from "./relay/egress-policy.ts";
 import { createRelay, type Relay } from "./relay/relay.ts";
@@ -37,14 +32,13 @@ import { readEarlierFiles } from "./residents/earlier-files.ts";
 import { openEmbeddedNaras } from "./residents/embedded-naras.ts";
 import { createHeapGuard, watchHeap } from "./residents/heap-guard.ts";
 import { type OwnResidents, prepareResidents } from "./residents/own-residents.ts";
-import { chooseResidents } from "./residents/resident-souls.ts";
-import type { Resident } from "./residents/residents.ts";
-import { startWebsiteResidents, websiteMemory } from "./residents/website-residents.ts";
-import { watchCapacity } from "./store/capacity-warnings.ts";
+import { type Resident, startWebsiteResidents, websiteMemory } from "./residents/residents.ts";
+import { chooseResidents } from "./residents/souls.ts";
+import { watchCapacity } from "./store/capacity.ts";
 import { upgradeFormat } from "./store/format.ts";
-import { tables } from "./store/tables.ts";
+import { tables } from "./store/store.ts";
 import { findDomainChange } from "./web/domain-change.ts";
-import { openPatCounter } from "./web/pats.ts";
+import { openPatCounter } from "./web/embed-routes.ts";
 import { createStaticPages } from "./web/static-pages.ts";
 import { startWebApis } from "./web/web-apis.ts";
 import { createWebServer } from "./web/web-server.ts";
@@ -147,7 +141,7 @@ async function startParts(
     websites: embedOn.map((website) => new URL(website).hostname),
     uplinkOf: (village) =>
       (village === firstVillage ? uplink : undefined) ??
-      (isInCluster ? openBridge(bus, village) : undefined),
+      (isInCluster ? openBridge(bus, labelOf(village)) : undefined),
     async startResidents(village, plaza): Promise<VillageResidents> {
       if (typeof village === "number") return residents.start(village, plaza);
       const create = (identity: Identity, ports: Ports) =>

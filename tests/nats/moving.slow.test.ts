@@ -6,7 +6,7 @@ import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { openNatsLink } from "../../src/server/cluster/nats-link.ts";
 import { createNatsStore } from "../../src/server/cluster/nats-store.ts";
 import { currentFormat, writeFormat } from "../../src/server/store/format.ts";
-import { tables } from "../../src/server/store/tables.ts";
+import { tables } from "../../src/server/store/store.ts";
 import { admin, adminError } from "../server/support/admin.ts";
 import { unwrap } from "../server/support/api.ts";
 import { filesIn, foldersForFile, refusalOf, residentsOf } from "../server/support/fixtures.ts";

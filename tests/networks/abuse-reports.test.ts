@@ -6,10 +6,10 @@ import { encodeGo } from "../../src/nara/codec/go-types.ts";
 import { type Postcard, postcard } from "../../src/nara/mesh/protocol.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { newPostcard, signAsAuthor, withHop } from "../../src/nara/services/postcards/chain.ts";
-import { reportsCommand } from "../../src/server/admin/reports.ts";
+import { reportsCommand } from "../../src/server/admin/moderation.ts";
 import { limits } from "../../src/server/base/limits.ts";
-import { createMemoryBus } from "../../src/server/cluster/memory-bus.ts";
-import { tables } from "../../src/server/store/tables.ts";
+import { createMemoryBus } from "../../src/server/cluster/bus.ts";
+import { tables } from "../../src/server/store/store.ts";
 import { realCrypto, seedOf } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 

@@ -3,9 +3,8 @@ import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createNara } from "../../src/nara/nara.ts";
 import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
-import { mintResidents } from "../../src/server/residents/mint-residents.ts";
-import { createResidentSharing } from "../../src/server/residents/resident-sharing.ts";
-import { startResidents } from "../../src/server/residents/residents.ts";
+import { createResidentSharing, startResidents } from "../../src/server/residents/residents.ts";
+import { mintResidents } from "../../src/server/residents/souls.ts";
 import { createNetwork } from "../support/network.ts";
 
 test("a result is computed once for each purpose and key", () => {

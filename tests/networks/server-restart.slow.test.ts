@@ -8,8 +8,8 @@ import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { openBackup, type ResidentsBackup } from "../../src/server/residents/backup.ts";
-import { createMemoryStore } from "../../src/server/store/memory-store.ts";
-import { tables } from "../../src/server/store/tables.ts";
+import { createMemoryStore } from "../../src/server/store/local-store.ts";
+import { tables } from "../../src/server/store/store.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, onlineStates, seedOf } from "../support/network.ts";
 

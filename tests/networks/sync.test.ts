@@ -10,7 +10,7 @@ import type { Nara } from "../../src/nara/nara.ts";
 import { messageRecordId, messages } from "../../src/nara/services/friends/conversations.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { limits } from "../../src/server/base/limits.ts";
-import { tables } from "../../src/server/store/tables.ts";
+import { tables } from "../../src/server/store/store.ts";
 import { createInspectableStore } from "../support/inspectable-store.ts";
 import type { MemoryServerOptions } from "../support/memory-server.ts";
 import { createNetwork } from "../support/network.ts";

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { createSystemClock } from "../../src/adapters/clock.ts";
-import { openDataFolder, openStore } from "../../src/server/store/data-folder.ts";
+import { openDataFolder, openStore } from "../../src/server/store/folder-store.ts";
 import { currentFormat, readFormat, writeFormat } from "../../src/server/store/format.ts";
 import { admin, adminError, runAdmin } from "./support/admin.ts";
 import { allowSenders, mailTo, send, takeMail } from "./support/api.ts";

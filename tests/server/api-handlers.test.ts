@@ -4,12 +4,12 @@ import { accept, refuse } from "../../src/nara/base/outcome.ts";
 import { apiLimits } from "../../src/nara/base/server-api.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import type { UnseenMail } from "../../src/server/api/mail.ts";
-import { readWrappedSoul } from "../../src/server/api/recovery.ts";
+import { readWrappedSoul } from "../../src/server/api/sync.ts";
 import { dayMs, limits } from "../../src/server/base/limits.ts";
-import { createMemoryBus } from "../../src/server/cluster/memory-bus.ts";
-import { createHomes } from "../../src/server/plaza/homes.ts";
-import { createDailyQuota, type QuotaTable } from "../../src/server/store/daily-quota.ts";
-import { createMemoryStore } from "../../src/server/store/memory-store.ts";
+import { createMemoryBus } from "../../src/server/cluster/bus.ts";
+import { createHomes } from "../../src/server/plaza/villages.ts";
+import { createDailyQuota, type QuotaTable } from "../../src/server/store/capacity.ts";
+import { createMemoryStore } from "../../src/server/store/local-store.ts";
 import { createMemoryServer } from "../support/memory-server.ts";
 import legacy from "./fixtures/store-0.2.json" with { type: "json" };
 import {

@@ -5,9 +5,12 @@ import { unknownHost } from "../../src/nara/identity/host.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { startDailyLife } from "../../src/server/residents/daily-life.ts";
-import { createTroupe, type TroupeDeps } from "../../src/server/residents/troupe.ts";
-import { createWelcome } from "../../src/server/residents/welcome.ts";
+import {
+  createTroupe,
+  createWelcome,
+  startDailyLife,
+  type TroupeDeps,
+} from "../../src/server/residents/troupe.ts";
 import { createNetwork, seedOf } from "./network.ts";
 
 /** Something that a resident has done. */

@@ -8,11 +8,10 @@ import type { VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { type ApiDeps, createApi } from "../../src/server/api/api.ts";
 import type { ApiCaller } from "../../src/server/api/handler.ts";
 import { createMetrics } from "../../src/server/base/metrics.ts";
-import type { BusSubscription } from "../../src/server/cluster/bus.ts";
-import { createMemoryBus } from "../../src/server/cluster/memory-bus.ts";
+import { type BusSubscription, createMemoryBus } from "../../src/server/cluster/bus.ts";
 import { createNameOwners } from "../../src/server/relay/names.ts";
-import { createDailyQuota } from "../../src/server/store/daily-quota.ts";
-import { createMemoryStore } from "../../src/server/store/memory-store.ts";
+import { createDailyQuota } from "../../src/server/store/capacity.ts";
+import { createMemoryStore } from "../../src/server/store/local-store.ts";
 import { realCrypto } from "./network.ts";
 
 export interface MemoryConnection extends ServerApi {

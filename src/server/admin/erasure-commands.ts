@@ -6,18 +6,17 @@ import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { readRegistration } from "../api/registrations.ts";
 import { withoutNamePrefix } from "../entry/blocklist.ts";
-import { findEntries, purge } from "../erasure/purge.ts";
 import {
   type ErasureTarget,
-  type NaraSet,
   narasWith,
   readErasureTime,
   writeTombstones,
-} from "../erasure/tombstones.ts";
+} from "../erasure/erasures.ts";
+import { findEntries, type NaraSet, purge } from "../erasure/purge.ts";
 import { quoted } from "../options/given-options.ts";
 import { readProvenKey } from "../relay/names.ts";
-import { parseSouls, readSoulsFile } from "../residents/souls-file.ts";
-import { type TableId, tables } from "../store/tables.ts";
+import { parseSouls, readSoulsFile } from "../residents/souls.ts";
+import { type TableId, tables } from "../store/store.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
 import { soulsFileOf } from "./export.ts";
 

@@ -7,13 +7,12 @@ import { expect, onTestFinished, test } from "vitest";
 import { refuse } from "../../nara/base/outcome.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { dayMs } from "../base/limits.ts";
-import { createMemoryBus } from "../cluster/memory-bus.ts";
+import { createMemoryBus } from "../cluster/bus.ts";
 import { parseOptions } from "../options/options.ts";
 import { createFolderStore } from "../store/folder-store.ts";
 import { currentFormat, upgradeFormat, writeFormat } from "../store/format.ts";
-import type { Store } from "../store/store.ts";
+import { type Store, tables } from "../store/store.ts";
 import { bytesOf } from "../store/store-acceptance.ts";
-import { tables } from "../store/tables.ts";
 import { exportCommand, exportedTables } from "./export.ts";
 import { importCommand } from "./import.ts";
 

@@ -11,15 +11,12 @@ import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
-import { errorReason } from "../base/error-code.ts";
-import { replaceFile } from "../base/replace-file.ts";
-import { lineOfSoul, readSoulsFile } from "../residents/souls-file.ts";
+import { errorReason, replaceFile } from "../base/file-system.ts";
+import { lineOfSoul, readSoulsFile } from "../residents/souls.ts";
 import * as format from "../store/format.ts";
-import type { Store } from "../store/store.ts";
-import { tables } from "../store/tables.ts";
+import { type Store, tables } from "../store/store.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
-import { exportedTables, soulsFileOf } from "./export.ts";
-import { decodeExport, type ExportedEntry } from "./export-file.ts";
+import { decodeExport, type ExportedEntry, exportedTables, soulsFileOf } from "./export.ts";
 import { isServerRunning } from "./status.ts";
 
 /** What the first pass has learnt about the file. */

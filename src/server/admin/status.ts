@@ -8,8 +8,7 @@ import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { Census } from "../cluster/census.ts";
 import { readFormat } from "../store/format.ts";
-import { decodeJson, encodeJson } from "../store/stored-json.ts";
-import { tables } from "../store/tables.ts";
+import { decodeJson, encodeJson, tables } from "../store/store.ts";
 import type { AdminCommand, AdminDeps, ProcessDeps } from "./command.ts";
 
 const subject = "status";

@@ -1,21 +1,35 @@
 /** Validates requests to the server API and dispatches them (docs/reference/server-api.md). It knows no sockets. */
-
 import * as v from "valibot";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
-import { type ApiError, type ApiMethod, apiMethods } from "../../nara/base/server-api.ts";
+import {
+  type ApiError,
+  type ApiMethod,
+  type ApiResult,
+  apiMethods,
+} from "../../nara/base/server-api.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
+import { limits } from "../base/limits.ts";
 import type { Metrics } from "../base/metrics.ts";
 import type { Bus } from "../cluster/bus.ts";
-import { writeTombstones } from "../erasure/tombstones.ts";
+import { writeTombstones } from "../erasure/erasures.ts";
 import type { Store } from "../store/store.ts";
-import { createDirectoryHandlers, type DirectoryDeps } from "./directory.ts";
 import { type ApiCaller, type ApiHandlers, responseTo } from "./handler.ts";
-import { createMailHandlers, type MailDeps } from "./mail.ts";
-import { createMailNotifications, type MailNotifications } from "./mail-notifications.ts";
-import { createRecoveryHandlers, recoveryTable } from "./recovery.ts";
+import {
+  createMailHandlers,
+  createMailNotifications,
+  type MailDeps,
+  type MailNotifications,
+} from "./mail.ts";
 import { createRegistrar, type RegistrarDeps } from "./registrations.ts";
 import { createReportHandlers, type ReportDeps } from "./reports.ts";
-import { createSyncHandlers, renewSegments, segmentTables } from "./sync.ts";
+import {
+  createRecoveryHandlers,
+  createSyncHandlers,
+  recoveryTable,
+  renewSegments,
+  segmentTables,
+} from "./sync.ts";
 
 export interface ApiDeps
   extends DirectoryDeps,
@@ -87,3 +101,49 @@ async function deleteSyncedData(store: Store): Promise<void> {
   for (const table of [recoveryTable(store), ...segmentTables(store)])
     for (const key of await table.list("")) await table.delete(key);
 }
+
+type RemotePresence = ApiResult<"directory.presence">[number];
+
+export interface DirectoryDeps {
+  /** The key that has proven this name. */
+  ownerOf(name: string): Promise<string | undefined>;
+  /** What the residents know about a nara. Without `village`, it lives in the first one. */
+  lookUp(
+    name: string,
+  ): Promise<(RemotePresence & { readonly village?: number | undefined }) | undefined>;
+}
+
+/** Look-ups of naras in any village. */
+export const createDirectoryHandlers = (
+  deps: DirectoryDeps,
+): ApiHandlers<"directory.owners" | "directory.presence"> => ({
+  "directory.owners": ({ names }, caller) =>
+    lookUpAll(names, caller, async (name) => {
+      const publicKey = await deps.ownerOf(name);
+      return publicKey ? { name, publicKey } : undefined;
+    }),
+  "directory.presence": ({ names }, caller) =>
+    lookUpAll(names, caller, async (name) => {
+      const found = await deps.lookUp(name);
+      if (!found?.publicKey || (found.village ?? firstVillage) === caller.village) return undefined;
+      return {
+        publicKey: found.publicKey,
+        isOnline: found.isOnline,
+        aura: { primary: bounded(found.aura.primary), secondary: bounded(found.aura.secondary) },
+        trend: bounded(found.trend),
+        trendEmoji: bounded(found.trendEmoji),
+      };
+    }),
+});
+
+async function lookUpAll<Found>(
+  names: readonly string[],
+  caller: ApiCaller,
+  lookUp: (name: string) => Promise<Found | undefined>,
+) {
+  if (!caller.mayRequest(limits.cost.lookUp)) return refuse("unavailable" as const);
+  return accept((await Promise.all(names.map(lookUp))).filter((found) => found !== undefined));
+}
+
+/** A nara chooses its own looks, and long ones would not fit into the response. */
+const bounded = (text: string): string => (text.length > 64 ? "" : text);

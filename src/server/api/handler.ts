@@ -4,7 +4,7 @@ import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import type { ApiError, ApiMethod, ApiParams, ApiResult } from "../../nara/base/server-api.ts";
 import { limits } from "../base/limits.ts";
-import type { DailyQuota } from "../store/daily-quota.ts";
+import type { DailyQuota } from "../store/capacity.ts";
 import type { WriteResult } from "../store/store.ts";
 
 /** A nara whose key is verified. */

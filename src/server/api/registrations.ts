@@ -1,16 +1,14 @@
 /**
  * A nara that has a mailbox or a synced copy is registered: its name and village are reserved for a year
- * after its last visit. Those of other naras expire much earlier (relay/names.ts, plaza/homes.ts).
+ * after its last visit. Those of other naras expire much earlier (relay/names.ts, plaza/villages.ts).
  */
 
 import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
-import { growthOf } from "../store/daily-quota.ts";
-import type { Store } from "../store/store.ts";
-import { decodeJson, encodeJson } from "../store/stored-json.ts";
-import { tables } from "../store/tables.ts";
+import { growthOf } from "../store/capacity.ts";
+import { decodeJson, encodeJson, type Store, tables } from "../store/store.ts";
 import type { ApiCaller } from "./handler.ts";
 
 export interface RegistrarDeps {

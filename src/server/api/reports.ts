@@ -3,6 +3,7 @@
  * server verifies the signed item, and takes the reported text from it. It stores the text and the verdict, but
  * not the signed bytes, because those of a letter can contain the secret of an open invitation.
  */
+
 import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
@@ -18,12 +19,10 @@ import { parseMail } from "../../nara/services/friends/mail.ts";
 import { isSignedBy } from "../../nara/services/postcards/chain.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
-import { wereErasedTogether } from "../erasure/tombstones.ts";
+import { wereErasedTogether } from "../erasure/erasures.ts";
 import { readProvenKey } from "../relay/names.ts";
-import { growthOf } from "../store/daily-quota.ts";
-import type { Store } from "../store/store.ts";
-import { encodeJson } from "../store/stored-json.ts";
-import { tables } from "../store/tables.ts";
+import { growthOf } from "../store/capacity.ts";
+import { encodeJson, type Store, tables } from "../store/store.ts";
 import { type ApiHandlers, responseTo } from "./handler.ts";
 
 export interface ReportDeps extends Pick<ServerContext, "clock" | "log"> {

@@ -1,19 +1,15 @@
-/**
- * Stores the encrypted segments of each user (docs/explanation/sync.md). The key of a segment is
- * `OWNER ID BYTES`, so a listing is enough to compute the usage.
- *
- * A segment is stored before those that it replaces are deleted, which needs a free entry. If the main table
- * is full, an append that does not grow uses the reserve table, so that users can still delete their data.
- */
-
+/** Stores the encrypted segments and the wrapped souls of each user (docs/explanation/sync.md). */
+import * as v from "valibot";
 import { accept, refuse } from "../../nara/base/outcome.ts";
+import type { Clock } from "../../nara/base/ports.ts";
 import { apiLimits } from "../../nara/base/server-api.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { erasedMarker } from "../../shared/erasure.ts";
 import type { Metrics } from "../base/metrics.ts";
+import { growthOf } from "../store/capacity.ts";
 import { createKeyQueues } from "../store/key-queues.ts";
-import type { Store, WriteResult } from "../store/store.ts";
-import { tables } from "../store/tables.ts";
-import { type ApiHandlers, responseTo } from "./handler.ts";
+import { decodeJson, encodeJson, type Store, tables, type WriteResult } from "../store/store.ts";
+import { type ApiHandlers, currentMonth, responseTo } from "./handler.ts";
 import type { Register } from "./registrations.ts";
 
 export interface SyncDeps {
@@ -27,6 +23,13 @@ type SyncHandlers = ApiHandlers<"sync.list" | "sync.read" | "sync.append">;
 export const segmentTables = (store: Store) =>
   [store.table(tables.segments), store.table(tables.reserveSegments)] as const;
 
+/**
+ * Stores the encrypted segments of each user (docs/explanation/sync.md). The key of a segment is
+ * `OWNER ID BYTES`, so a listing is enough to compute the usage.
+ *
+ * A segment is stored before those that it replaces are deleted, which needs a free entry. If the main table
+ * is full, an append that does not grow uses the reserve table, so that users can still delete their data.
+ */
 export function createSyncHandlers({ store, register, metrics }: SyncDeps): SyncHandlers {
   const [main, reserve] = segmentTables(store);
   /** A mutex for each user, because an append counts the segments before it writes. */
@@ -102,4 +105,45 @@ async function listSegments(store: Store, scope: string) {
     }),
   );
   return (await Promise.all(lists)).flat();
+}
+
+export interface RecoveryDeps {
+  readonly store: Store;
+  readonly clock: Pick<Clock, "nowNs">;
+}
+
+const entrySchema = v.object({ owner: v.string(), wrappedSoul: v.string(), month: v.number() });
+
+export const recoveryTable = (store: Store) => store.table(tables.recovery);
+
+/** Returns base64, or undefined if there is no such entry. */
+export const readWrappedSoul = async (store: Store, id: string): Promise<string | undefined> =>
+  decodeJson(entrySchema, await recoveryTable(store).get(id))?.wrappedSoul;
+
+/** Whether the entry belonged to a nara that has been erased. */
+export const isErasedEntry = async (store: Store, id: string): Promise<boolean> =>
+  fromUtf8((await recoveryTable(store).get(id)) ?? new Uint8Array()) === erasedMarker;
+
+/** Stores wrapped souls under the hashes of their recovery keys. Only the creator of an entry may change it. */
+export function createRecoveryHandlers({
+  store,
+  clock,
+}: RecoveryDeps): ApiHandlers<"recovery.set"> {
+  const table = recoveryTable(store);
+  return {
+    async "recovery.set"({ id, wrappedSoul }, { key: owner, quota }) {
+      const stored = await table.get(id);
+      const entry = decodeJson(entrySchema, stored);
+      if (wrappedSoul === null) {
+        const isGone = entry?.owner !== owner || (await table.delete(id));
+        return isGone ? accept({}) : refuse("unavailable");
+      }
+      if (entry !== undefined && entry.owner !== owner) return refuse("invalid");
+      const month = currentMonth(clock);
+      if (entry?.wrappedSoul === wrappedSoul && entry.month === month) return accept({});
+      const value = encodeJson({ owner, wrappedSoul, month });
+      const write = () => (stored ? table.replace(id, stored, value) : table.create(id, value));
+      return responseTo(await quota.write("recovery", growthOf(stored, value), write));
+    },
+  };
 }

@@ -1,9 +1,12 @@
+/** What all parts of the server share, and its log: lines for people, or JSON lines for programs. */
+import { LRUCache } from "lru-cache";
 import { createSystemClock } from "../../adapters/clock.ts";
 import { createNodeCrypto, createServerCrypto } from "../../adapters/crypto/server-crypto.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
-import type { Clock, Crypto, Log, Random } from "../../nara/base/ports.ts";
-import { createWarn, type Warn } from "./log.ts";
+import type { Clock, Crypto, Log, LogLevel, LogLine, Random } from "../../nara/base/ports.ts";
+import { limits } from "./limits.ts";
 import { createMetrics, type Metrics } from "./metrics.ts";
+import { createTokenBucket } from "./token-bucket.ts";
 
 /** What all parts of the server share. */
 export interface ServerContext {
@@ -24,5 +27,48 @@ export function createContext(log: Log): ServerContext {
     log,
     warn: createWarn(log, clock.monotonicMs),
     metrics: createMetrics(),
+  };
+}
+
+export const logFormats = ["text", "json"] as const;
+export type LogFormat = (typeof logFormats)[number];
+
+const marks: Readonly<Record<LogLevel, string>> = { debug: " ", info: "·", warn: "!", error: "✗" };
+
+export const textLine = ({ level, service, text }: LogLine): string =>
+  `${marks[level]} ${service}: ${oneLine(text)}`;
+
+export const jsonLine = ({ level, service, text }: LogLine, more: object = {}): string =>
+  JSON.stringify({ time: new Date().toISOString(), level, service, message: text, ...more });
+
+/** @param verbose without it, only warnings and errors are written */
+export function createLog(format: LogFormat, verbose: boolean, write: (line: string) => void): Log {
+  return (line) => {
+    if (!verbose && line.level !== "warn" && line.level !== "error") return;
+    write(format === "json" ? jsonLine(line) : textLine(line));
+  };
+}
+
+/** Removes line breaks and control characters, so that text from outside cannot fake a log line. */
+export const oneLine = (text: string): string => text.replace(/[\p{C}\s]+/gu, " ").slice(0, 500);
+
+/** Writes a warning that others can cause as often as they like. */
+export type Warn = (service: string, text: string) => void;
+
+/** The same warning appears once in ten minutes. Too many are left out, and the next one says how many. */
+export function createWarn(log: Log, nowMs: () => number): Warn {
+  const budget = createTokenBucket(limits.server.warnings, nowMs);
+  const written = new LRUCache<string, true>({ max: 100, ttl: 600_000 });
+  let skipped = 0;
+  return (service, text) => {
+    if (written.has(text)) return;
+    if (!budget.take(1)) {
+      skipped += 1;
+      return;
+    }
+    written.set(text, true);
+    const more = skipped === 0 ? "" : ` (${skipped} more warnings were left out before)`;
+    skipped = 0;
+    log({ level: "warn", service, text: `${text}${more}` });
   };
 }

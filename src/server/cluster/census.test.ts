@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createMemoryBus } from "./bus.ts";
 import { createCensus } from "./census.ts";
-import { createMemoryBus } from "./memory-bus.ts";
 
 function startCluster() {
   const [clock, bus] = [createVirtualClock(), createMemoryBus()];

@@ -1,18 +1,14 @@
 /** What a server shares with the others of its cluster (docs/explanation/server.md). A server alone has the same parts. */
 
-import type { Outcome } from "../../nara/base/outcome.ts";
-import { accept, refuse } from "../../nara/base/outcome.ts";
+import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { ServerContext } from "../base/context.ts";
-import { openStore } from "../store/data-folder.ts";
+import { openStore } from "../store/folder-store.ts";
 import type { Store } from "../store/store.ts";
-import type { Bus } from "./bus.ts";
+import { type Bus, createMemoryBus } from "./bus.ts";
 import { serveCommand } from "./command-socket.ts";
-import type { Leases } from "./leases.ts";
-import { createLeases, soleLeases } from "./leases.ts";
-import { createMemoryBus } from "./memory-bus.ts";
+import { createLeases, type Leases, soleLeases } from "./leases.ts";
 import { createNatsBus } from "./nats-bus.ts";
-import type { NatsCredentialOptions } from "./nats-credentials.ts";
-import { openNatsLink } from "./nats-link.ts";
+import { type NatsCredentialOptions, openNatsLink } from "./nats-link.ts";
 import { createNatsStore } from "./nats-store.ts";
 
 export interface Cluster {

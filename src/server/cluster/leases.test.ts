@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { createSystemRandom } from "../../adapters/random.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { limits } from "../base/limits.ts";
-import { createMemoryStore } from "../store/memory-store.ts";
+import { createMemoryStore } from "../store/local-store.ts";
 import type { Store } from "../store/store.ts";
 import { createLeases } from "./leases.ts";
 

@@ -2,8 +2,7 @@
 
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
-import type { Store } from "../store/store.ts";
-import { tables } from "../store/tables.ts";
+import { type Store, tables } from "../store/store.ts";
 
 export interface Lease {
   /** Once this is false, another server may have the lease in a few seconds. It stays false. */

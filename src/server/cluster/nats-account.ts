@@ -16,8 +16,7 @@ import {
   PermissionViolationError,
   type ServerInfo,
 } from "@nats-io/transport-node";
-import type { TableSpec, TableUsage } from "../store/store.ts";
-import { tables } from "../store/tables.ts";
+import { type TableSpec, type TableUsage, tables } from "../store/store.ts";
 import { answersPing, subjectRoot } from "./nats-link.ts";
 
 /** Retrying does not help: the operator must change the account. */

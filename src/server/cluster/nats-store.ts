@@ -13,13 +13,20 @@ import { InvalidArgumentError } from "@nats-io/transport-node";
 import pLimit from "p-limit";
 import { errorMessage } from "../../nara/base/error-message.ts";
 import type { Log } from "../../nara/base/ports.ts";
+import { createWarn, type Warn } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
-import { createWarn, type Warn } from "../base/log.ts";
 import { readFormat, validateFormat } from "../store/format.ts";
 import { createKeyQueues } from "../store/key-queues.ts";
-import type { Store, Table, TableSpec, TableUsage, WriteResult } from "../store/store.ts";
-import { bookkeepingBytes, maxKeyBytes } from "../store/store.ts";
-import { tables as catalogue } from "../store/tables.ts";
+import {
+  bookkeepingBytes,
+  tables as catalogue,
+  maxKeyBytes,
+  type Store,
+  type Table,
+  type TableSpec,
+  type TableUsage,
+  type WriteResult,
+} from "../store/store.ts";
 import {
   AccountLimitError,
   type Bucket,

@@ -9,11 +9,10 @@ import type { Cancel, Log } from "../../nara/base/ports.ts";
 import { keySchema } from "../../nara/base/schemas.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { blockedReason } from "../../shared/operator.ts";
-import { errorCode, errorReason } from "../base/error-code.ts";
-import { type IpRange, ipRangesOf, isInRanges, readIpRange } from "../base/ip-ranges.ts";
+import { errorCode, errorReason } from "../base/file-system.ts";
+import { type IpRange, ipRangesOf, isInRanges, readIpRange } from "../base/network-address.ts";
 import type { Bus } from "../cluster/bus.ts";
-import type { Store } from "../store/store.ts";
-import { tables } from "../store/tables.ts";
+import { type Store, tables } from "../store/store.ts";
 
 export interface Blocklist {
   /** @param namesOrKeys keys in base64 */

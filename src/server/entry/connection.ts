@@ -7,7 +7,7 @@ import type { ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { WebSocket } from "ws";
 import { limits } from "../base/limits.ts";
-import { overLimit, type Source } from "./source.ts";
+import { closingMs, overLimit, type Source } from "./sources.ts";
 
 /** WebSocket close codes, RFC 6455 §7.4.1 and its registry. */
 export const closeCode = {
@@ -54,8 +54,6 @@ interface Wire {
 export const bytesPerPiece = 256;
 /** A close frame has 125 bytes, and the code takes 2 (RFC 6455 §5.5.1). */
 export const maxReasonBytes = 123;
-/** Time for the other end to read the last bytes and to close. */
-export const closingMs = 500;
 
 export function webSocketConnection(ws: WebSocket, socket: Socket, source: Source): Connection {
   let hasAnswered = true;

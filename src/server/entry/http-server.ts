@@ -7,15 +7,20 @@
  * 3. Its whole body is read. It counts as memory of the source until the answer is sent.
  * 4. It waits for its source's turn, so that a flood does not delay others.
  */
+import { constants, createPrivateKey, X509Certificate } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { createServer as createHttpsServer } from "node:https";
-import type { Socket } from "node:net";
-import type { SecureContextOptions } from "node:tls";
+import type { AddressInfo, Server as NetServer, Socket } from "node:net";
+import { createSecureContext, type SecureContextOptions, type Server as TlsServer } from "node:tls";
+import { isDeepStrictEqual } from "node:util";
+import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import type { Log } from "../../nara/base/ports.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
+import { errorReason } from "../base/file-system.ts";
 import { limits } from "../base/limits.ts";
 import type { RequestRefusal } from "./request-rules.ts";
-import { type MemoryHold, overLimit, type Source } from "./source.ts";
-import type { Sources } from "./sources.ts";
+import { type MemoryHold, overLimit, type Source, type Sources } from "./sources.ts";
 
 export interface HttpCall {
   readonly request: IncomingMessage;
@@ -165,4 +170,132 @@ export function refuseRequest(response: ServerResponse, status: number, why: str
     ...([429, 503].includes(status) && { "retry-after": "5" }),
   });
   response.end(`${why}\n`);
+}
+
+export interface ListenOptions {
+  readonly host: string;
+  /** 0 takes any free port. */
+  readonly port: number;
+  /** The option that a person should change when this fails. */
+  readonly optionToChange: string;
+}
+
+/** Resolves with the port. */
+export function listenOn(server: NetServer, options: ListenOptions): Promise<Outcome<number>> {
+  return new Promise((resolve) => {
+    const onError = (error: NodeJS.ErrnoException): void =>
+      resolve(refuse(listenErrorText(error, options)));
+    server.on("error", onError);
+    server.listen(options.port, options.host, () => {
+      server.off("error", onError);
+      resolve(accept((server.address() as AddressInfo).port));
+    });
+  });
+}
+
+/**
+ * `host:port` for a URL. A server that listens on all addresses has the same URL as the default one, because
+ * a browser keeps another nara for each host name.
+ */
+export function hostAndPort(host: string, port: number): string {
+  const isAnyAddress = host === "0.0.0.0" || host === "::";
+  const name = isAnyAddress ? "127.0.0.1" : host;
+  return `${name.includes(":") ? `[${name}]` : name}:${port}`;
+}
+
+function listenErrorText(
+  error: NodeJS.ErrnoException,
+  { host, port, optionToChange }: ListenOptions,
+): string {
+  switch (error.code) {
+    case "EADDRINUSE":
+      return `port ${port} on ${host} is already in use: choose another with ${optionToChange}`;
+    case "EACCES":
+      return `port ${port} may not be opened by this user: choose another with ${optionToChange}`;
+    case "EADDRNOTAVAIL":
+    case "ENOTFOUND":
+    case "EAI_AGAIN":
+      return `${host} is no address of this machine: choose another with --host`;
+    default:
+      return `port ${port} on ${host} cannot be opened (${error.code ?? error.message})`;
+  }
+}
+
+const readEveryMs = 60_000;
+
+export interface CertificateFiles {
+  /** The certificate, followed by those that connect it with a certificate authority. */
+  readonly certFile: string;
+  readonly keyFile: string;
+}
+
+export interface Certificate {
+  readonly files: CertificateFiles;
+  /** What the files contain, and how the server uses it. */
+  readonly secureContext: SecureContextOptions;
+}
+
+/** A refusal names the wrong file. */
+export function readCertificate(files: CertificateFiles): Outcome<Certificate> {
+  const { certFile, keyFile } = files;
+  const cert = readPem(certFile, "certificate", (text) => new X509Certificate(text));
+  if (!cert.ok) return cert;
+  const key = readPem(keyFile, "private key", createPrivateKey);
+  if (!key.ok) return key;
+  if (!cert.value.parsed.checkPrivateKey(key.value.parsed)) {
+    return refuse(
+      `the private key in ${keyFile} does not belong to the certificate in ${certFile}`,
+    );
+  }
+  const secureContext: SecureContextOptions = {
+    cert: cert.value.text,
+    key: key.value.text,
+    // With TLS 1.2, clients could repeat the handshake in a connection, which no limit counts.
+    secureOptions: constants.SSL_OP_NO_RENEGOTIATION,
+  };
+  try {
+    createSecureContext(secureContext);
+  } catch (error) {
+    // For example, the key is too short.
+    return refuse(`the certificate in ${certFile} cannot be used (${errorReason(error)})`);
+  }
+  return accept({ files, secureContext });
+}
+
+/**
+ * Reads the files again every minute, and uses a renewed certificate for new connections. If the
+ * files are wrong, the server keeps the last certificate, and logs the reason once.
+ */
+export function renewCertificate(server: TlsServer, certificate: Certificate, log: Log): void {
+  let last: Outcome<Certificate> = accept(certificate);
+  const timer = setInterval(() => {
+    const read = readCertificate(certificate.files);
+    if (isDeepStrictEqual(read, last)) return;
+    last = read;
+    if (!read.ok) {
+      const text = `the server keeps its old certificate: ${read.refusal}`;
+      return log({ level: "warn", service: "web", text });
+    }
+    server.setSecureContext(read.value.secureContext);
+    log({ level: "info", service: "web", text: "the server uses its renewed certificate" });
+  }, readEveryMs);
+  server.once("close", () => clearInterval(timer));
+}
+
+function readPem<Parsed>(
+  file: string,
+  what: string,
+  parse: (text: string) => Parsed,
+): Outcome<{ readonly text: string; readonly parsed: Parsed }> {
+  let text: string;
+  try {
+    text = readFileSync(file, "utf8");
+  } catch (error) {
+    return refuse(`${what} file ${file} cannot be read (${errorReason(error)})`);
+  }
+  try {
+    return accept({ text, parsed: parse(text) });
+  } catch {
+    return refuse(`${file} contains no readable ${what} in PEM format`);
+  }
 }

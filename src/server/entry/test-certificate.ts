@@ -2,7 +2,7 @@
 import { generateKeyPairSync, sign } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { CertificateFiles } from "./certificate.ts";
+import type { CertificateFiles } from "./http-server.ts";
 
 /** Writes a new certificate for 127.0.0.1, signed with its own key, and the key. */
 export function writeTestCertificate(folder: string): CertificateFiles {

@@ -2,7 +2,7 @@
 
 import { limits } from "../base/limits.ts";
 import type { Blocklist } from "./blocklist.ts";
-import { createSource, type SourceLimits } from "./source.ts";
+import { createSource, type SourceLimits } from "./sources.ts";
 
 /** A source whose time only passes when the test sets it. */
 export function createTestSource(own: Partial<SourceLimits> = {}, memoryOfAll = { bytes: 0 }) {

@@ -1,8 +1,155 @@
-/** Applies the erasure rules to a store: to the entries that it has, and to all later writes. */
-import type { Store, Table, WriteResult } from "../store/store.ts";
-import { type TableId, tables } from "../store/tables.ts";
-import { type ErasureRule, erasureRules } from "./erasure-rules.ts";
-import type { NaraSet } from "./tombstones.ts";
+/**
+ * What erasure does with each table: with the entries that it has, and with all later writes. The compiler demands
+ * a rule for every table of the catalogue, and docs/reference/privacy.md must list whatever a rule leaves.
+ */
+
+import * as v from "valibot";
+import { parseJsonAs } from "../../nara/base/schemas.ts";
+import { founderOf } from "../../nara/base/trend-founder.ts";
+import { decodeGo } from "../../nara/codec/go-types.ts";
+import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { decodeSyncEvent, kindOf, namesIn } from "../../nara/events/sync-event.ts";
+import { acquaintanceType } from "../../nara/trust/acquaintances.ts";
+import { erasedMarker } from "../../shared/erasure.ts";
+import { classifyBlock, withoutNamePrefix } from "../entry/blocklist.ts";
+import {
+  decodeJson,
+  encodeJson,
+  type Store,
+  type Table,
+  type TableId,
+  tables,
+  type WriteResult,
+} from "../store/store.ts";
+
+/** A set of naras. Names and keys are separate, because a user can choose a name that looks like anything. */
+export interface NaraSet {
+  hasName(name: string): boolean;
+  hasKey(publicKey: string): boolean;
+}
+
+export interface ErasureRule {
+  /** What the matching entries are, for `nara-tab inspect`. */
+  readonly label: string;
+  /** The matching entries are only listed, and stay as they are. */
+  readonly isRetained?: true;
+  /** Whether the key alone shows that the entry must be deleted. */
+  matchesKey?(key: string, naras: NaraSet): boolean;
+  /** Returns `value` itself if it does not mention the naras, a redacted copy, or undefined to delete the entry. */
+  redact?(value: Uint8Array, naras: NaraSet): Uint8Array | undefined;
+}
+
+const isName: ErasureRule["matchesKey"] = (key, naras) => naras.hasName(key);
+/** No other word in these keys has the form of a public key. */
+const containsKey: ErasureRule["matchesKey"] = (key, naras) => key.split(" ").some(naras.hasKey);
+
+/** A text is the reason why erasure leaves the table alone. */
+export const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
+  // One key can have claimed several names, so the values count too.
+  names: {
+    label: "name reservation",
+    matchesKey: isName,
+    redact: (value, naras) => (naras.hasKey(fromUtf8(value)) ? undefined : value),
+  },
+  registrations: { label: "registration", matchesKey: isName, redact: redactRegistration },
+  homes: { label: "village assignment", matchesKey: isName },
+  activeUsers: { label: "connected in the last day", matchesKey: isName },
+  segments: { label: "synced data (encrypted)", matchesKey: containsKey },
+  reserveSegments: { label: "synced data (encrypted)", matchesKey: containsKey },
+  recovery: { label: "recovery keys (encrypted souls)", redact: redactRecovery },
+  mailboxes: {
+    label: "its mailbox and invitations, and mailboxes that list it",
+    matchesKey: containsKey,
+    redact: redactMailbox,
+  },
+  mail: { label: "waiting mail to and from it (encrypted)", matchesKey: containsKey },
+  pushSubscriptions: { label: "push subscriptions", matchesKey: containsKey },
+  pats: { label: "uncollected pats", matchesKey: containsKey },
+  chaus: { label: "last will", matchesKey: containsKey },
+  metLooks: { label: "its looks, and followers of its trend", redact: redactLooks },
+  embeddedLooks: { label: "the same, for websites", redact: redactLooks },
+  backup: { label: "chunks of the residents' backup that mention it", redact: redactBackup },
+  villageBackups: { label: "the same, in other villages", redact: redactBackup },
+
+  // The operator must still be able to handle a report, and erasure must not lift a block.
+  reports: {
+    label: "reports by or about it (not erased)",
+    redact: (value, naras) => (isReportOf(value, naras) ? undefined : value),
+    isRetained: true,
+  },
+  blocks: {
+    label: "blocks (not erased)",
+    matchesKey: (key, naras) =>
+      classifyBlock(key) === "name" ? naras.hasName(withoutNamePrefix(key)) : naras.hasKey(key),
+    isRetained: true,
+  },
+
+  erasures: "It has the tombstones.",
+  notified: "Its keys are hashes, which expire after an hour.",
+  patters: "It has only keyed hashes, which expire after a day.",
+  rendezvous: "Its entries are anonymous and encrypted, and expire after five minutes.",
+  souls: "It is about residents only.",
+  meta: "It is about the store only.",
+  leases: "It is about servers only.",
+  pushKeys: "It is about servers only.",
+};
+
+function redactRegistration(value: Uint8Array, naras: NaraSet): Uint8Array | undefined {
+  const key = decodeJson(v.object({ key: v.string() }), value)?.key;
+  return key !== undefined && naras.hasKey(key) ? undefined : value;
+}
+
+function isReportOf(value: Uint8Array, naras: NaraSet): boolean {
+  const party = v.object({ name: v.string(), key: v.string() });
+  const report = decodeJson(v.object({ reporter: party, reported: party }), value);
+  const parties = report ? [report.reporter, report.reported] : [];
+  return parties.some(({ name, key }) => naras.hasName(name) || naras.hasKey(key));
+}
+
+function redactRecovery(value: Uint8Array, naras: NaraSet): Uint8Array {
+  const owner = decodeJson(v.object({ owner: v.string() }), value)?.owner;
+  return owner !== undefined && naras.hasKey(owner) ? utf8(erasedMarker) : value;
+}
+
+/** Removes the keys from all lists in a mailbox: senders, blocked senders, and those whom a ticket refuses. */
+function redactMailbox(value: Uint8Array, naras: NaraSet): Uint8Array {
+  const isErasedKey = (item: unknown): boolean => typeof item === "string" && naras.hasKey(item);
+  let isRedacted = false;
+  const json = JSON.stringify(decodeJson(v.unknown(), value), (_field, item: unknown) => {
+    if (!Array.isArray(item) || !item.some(isErasedKey)) return item;
+    isRedacted = true;
+    return item.filter((element) => !isErasedKey(element));
+  });
+  return isRedacted ? utf8(json) : value;
+}
+
+const looksSchema = v.looseObject({ name: v.string(), publicKey: v.string(), trend: v.string() });
+
+/** A trend is named after its founder, so the looks of its followers contain that name. */
+function redactLooks(value: Uint8Array, naras: NaraSet): Uint8Array | undefined {
+  const looks = parseJsonAs(looksSchema, fromUtf8(value));
+  if (looks === undefined) return value;
+  if (naras.hasName(looks.name) || naras.hasKey(looks.publicKey)) return undefined;
+  const followsTrend = looks.trend !== "" && naras.hasName(founderOf(looks.trend));
+  return followsTrend ? encodeJson({ ...looks, trend: "", trendEmoji: "" }) : value;
+}
+
+/** Each line of a chunk is an event or the summary of a life (residents/backup.ts). */
+function redactBackup(value: Uint8Array, naras: NaraSet): Uint8Array {
+  const isAboutErased = (line: string): boolean => {
+    const summary = line.startsWith('{"name":') ? decodeGo(acquaintanceType, line) : undefined;
+    if (summary?.ok)
+      return naras.hasName(summary.value.name) || naras.hasKey(summary.value.publicKey);
+    const decoded = decodeSyncEvent(line);
+    if (!decoded.ok) return false;
+    const event = decoded.value;
+    const key = kindOf(event).embeddedKey?.(event.payload);
+    return namesIn(event).some(naras.hasName) || (key !== undefined && naras.hasKey(key));
+  };
+  const lines = fromUtf8(value).split("\n");
+  const remaining = lines.filter((line) => !isAboutErased(line));
+  return remaining.length === lines.length ? value : utf8(remaining.join("\n"));
+}
 
 export interface MatchingEntry {
   readonly tableId: TableId;

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import type { Outcome } from "../../nara/base/outcome.ts";
-import { ipRangesOf } from "../base/ip-ranges.ts";
+import { ipRangesOf } from "../base/network-address.ts";
 import type { Environment } from "./given-options.ts";
 import { parseOptions, type ServerCommand } from "./options.ts";
 

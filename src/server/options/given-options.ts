@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
-import { errorReason } from "../base/error-code.ts";
+import { errorReason } from "../base/file-system.ts";
 import { type OptionName, type OptionRow, optionRows, optionTable } from "./option-table.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;

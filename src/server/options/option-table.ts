@@ -2,6 +2,7 @@
  * All options of the server. Each is declared only here: its row gives the command line, the environment
  * variable, `--help`, docs/reference/options.md, and its field in `Options`.
  */
+
 import * as v from "valibot";
 import { parsePlazaUrl } from "../../adapters/plaza/plaza-url.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
@@ -12,10 +13,10 @@ import { meshPort } from "../../nara/mesh/protocol.ts";
 import { transportChoices } from "../../nara/mesh/transport-mode.ts";
 import { maxContactLength } from "../../shared/operator.ts";
 import { defaultStrangerPolicy, strangerPolicies } from "../../shared/stranger-policy.ts";
-import { ipRangesOf, loopbackRanges, privateRanges } from "../base/ip-ranges.ts";
+import { logFormats } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
-import { logFormats } from "../base/log.ts";
-import { parseNatsUrl } from "../cluster/nats-credentials.ts";
+import { ipRangesOf, loopbackRanges, privateRanges } from "../base/network-address.ts";
+import { parseNatsUrl } from "../cluster/nats-link.ts";
 import { readIpv4Prefix } from "../relay/addresses.ts";
 import { readEgressList } from "../relay/egress-policy.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { openManners } from "../../nara/identity/manners.ts";
 import { memoryProfile } from "../../nara/identity/memory-mode.ts";
-import { ipRangesOf } from "../base/ip-ranges.ts";
+import { ipRangesOf } from "../base/network-address.ts";
 import { type Options, parseOptions } from "./options.ts";
 
 const optionsOf = (line: string, environment: Record<string, string> = {}): Options => {

@@ -1,11 +1,12 @@
 /** Reads the server's options, and checks their values. */
+import type { NetworkInterfaceInfo } from "node:os";
 import { join } from "node:path";
 import * as v from "valibot";
 import { version } from "../../../package.json";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { type Manners, openManners } from "../../nara/identity/manners.ts";
-import type { CertificateFiles } from "../entry/certificate.ts";
-import { interfaceAddresses } from "../entry/own-hosts.ts";
+import type { CertificateFiles } from "../entry/http-server.ts";
+import { interfaceAddresses } from "../entry/request-rules.ts";
 import type { Addressing } from "../relay/addresses.ts";
 import {
   collectOptions,
@@ -15,7 +16,6 @@ import {
   usage,
   variableOf,
 } from "./given-options.ts";
-import { lanAddressesOf, type MachineAddress } from "./lan.ts";
 import {
   defaultDataDir,
   type OptionName,
@@ -224,4 +224,19 @@ function addressingFrom(values: Values): Addressing | undefined {
 function meshHostOf(host: string, [publicUrl]: readonly string[]): string | undefined {
   const isLocal = /^(127\.|::1$|localhost$)/.test(host);
   return publicUrl === undefined || isLocal ? undefined : new URL(publicUrl).hostname;
+}
+
+export type MachineAddress = Pick<NetworkInterfaceInfo, "address" | "family" | "internal">;
+
+/** Routers at home use 192.168 or 10. An address in 172 is mostly a bridge of Docker or a virtual machine. */
+const likeliestFirst = [/^192\.168\./, /^10\./, /^172\./, /./];
+
+/** The IPv4 addresses that other machines can call, the likeliest first. */
+export function lanAddressesOf(addresses: readonly MachineAddress[]): readonly string[] {
+  const rankOf = (address: string): number =>
+    likeliestFirst.findIndex((range) => range.test(address));
+  return addresses
+    .filter(({ family, internal }) => family === "IPv4" && !internal)
+    .map(({ address }) => address)
+    .toSorted((one, other) => rankOf(one) - rankOf(other));
 }

@@ -10,13 +10,14 @@
  * | UNSUBSCRIBE, PINGREQ, DISCONNECT | as usual |
  * | anything else | the client is disconnected |
  */
-import mqttPacket, {
-  type IConnectPacket,
-  type IPublishPacket,
-  type ISubscribePacket,
-  type ISubscription,
-  type Packet,
+import type {
+  IConnectPacket,
+  IPublishPacket,
+  ISubscribePacket,
+  ISubscription,
+  Packet,
 } from "mqtt-packet";
+import mqttPacket from "mqtt-packet";
 import { noBrokerCode } from "../../adapters/plaza/mqtt-plaza.ts";
 import { keptChauTopic } from "../../adapters/server-connection.ts";
 import type { PlazaQos } from "../../nara/base/ports.ts";
@@ -27,13 +28,19 @@ import { type Connection, closeCode } from "../entry/connection.ts";
 import {
   type Broker,
   type Membership,
+  mayPublish,
+  maySubscribe,
   messageOn,
   mqtt5PacketOf,
   type PlazaMessage,
 } from "./broker.ts";
-import { connackProperties, findUnsupportedFeature, type MqttError, reasonCode } from "./mqtt5.ts";
-import { createPacketReader } from "./packet-reader.ts";
-import { mayPublish, maySubscribe } from "./topics.ts";
+import {
+  connackProperties,
+  createPacketReader,
+  findUnsupportedFeature,
+  type MqttError,
+  reasonCode,
+} from "./mqtt-packets.ts";
 
 /** What the plaza does for this client. */
 export interface SessionHost extends Pick<Broker, "join"> {

@@ -3,7 +3,7 @@ import { inventedNara } from "../../../tests/support/invented-nara.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { createSimulatedCrypto } from "../../nara/testing/simulated-crypto.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
-import { createMemoryStore } from "../store/memory-store.ts";
+import { createMemoryStore } from "../store/local-store.ts";
 import { createKeptChaus, returnToPlazaMs } from "./kept-chaus.ts";
 
 function openServer() {

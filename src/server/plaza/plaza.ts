@@ -3,9 +3,10 @@
  * are called directly. With an uplink, all messages go through a broker elsewhere, or over the bus.
  *
  * A message of a client is dropped if its source publishes too much, if it would stop Go naras
- * (harmful-messages.ts), or if it is one of too many requests for a nara's events.
+ * (message-filter.ts), or if it is one of too many requests for a nara's events.
  */
 
+import { createServer, type Server } from "node:net";
 import { LRUCache } from "lru-cache";
 import { leftReason } from "../../adapters/plaza/mqtt-plaza.ts";
 import { keptChauTopic } from "../../adapters/server-connection.ts";
@@ -16,18 +17,29 @@ import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { createTokenBucket, type TokenBucket } from "../base/token-bucket.ts";
 import type { Blocklist } from "../entry/blocklist.ts";
-import { type Connection, closeCode } from "../entry/connection.ts";
-import { overLimit } from "../entry/source.ts";
-import type { NaraSet } from "../erasure/tombstones.ts";
+import { type Connection, closeCode, tcpConnection } from "../entry/connection.ts";
+import { overLimit, type Sources } from "../entry/sources.ts";
+import type { NaraSet } from "../erasure/purge.ts";
 import type { Store } from "../store/store.ts";
 import { createBroker } from "./broker.ts";
 import { startClientSession } from "./client-session.ts";
-import { stopsGoNaras } from "./harmful-messages.ts";
-import { maxIntroductionBytes } from "./introductions.ts";
-import { createKeptChaus, type KeptChaus, returnToPlazaMs } from "./kept-chaus.ts";
-import { sendersOf } from "./senders.ts";
+import {
+  createKeptChaus,
+  type KeptChaus,
+  maxIntroductionBytes,
+  returnToPlazaMs,
+} from "./kept-chaus.ts";
+import { sendersOf, stopsGoNaras } from "./message-filter.ts";
 import type { Uplink } from "./uplink.ts";
-import { labelOf, limitsOf, type VillageId } from "./village-id.ts";
+
+export type VillageId = number | string;
+
+/** Names a village in the log, the store and the bus. */
+export const labelOf = (village: VillageId): string =>
+  typeof village === "number" ? `village ${village}` : `website ${village}`;
+
+export const limitsOf = (village: VillageId) =>
+  typeof village === "number" ? limits.village : limits.website;
 
 export interface ServerPlaza extends Plaza {
   /** @param recentMessagesOn what this client gets when it subscribes with exactly this filter */
@@ -228,3 +240,18 @@ export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Upli
     },
   };
 }
+
+/**
+ * The port at which Go naras and tools reach the first village (`--plaza-tcp`).
+ *
+ * The server does not listen yet.
+ */
+export const createTcpServer = (sources: Sources, admit: (client: Connection) => void): Server =>
+  createServer({ noDelay: true }, (socket) => {
+    const source = sources.admit(socket);
+    if (source === undefined) return;
+    const connection = tcpConnection(socket, source);
+    sources.measureReading(socket);
+    if (source.mayStay()) admit(connection);
+    else connection.close(closeCode.tryLater, overLimit.connections);
+  });

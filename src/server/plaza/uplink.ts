@@ -16,10 +16,11 @@ import { createListeners } from "../../nara/base/listeners.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, PlazaFrame, PlazaLink } from "../../nara/base/ports.ts";
 import type { ServerContext } from "../base/context.ts";
+import type { Bus } from "../cluster/bus.ts";
 import { createFairSender, type FairSender } from "./fair-sender.ts";
 
 export interface Uplink {
-  /** Of all brokers, without credentials. Empty for a bridge (bridge.ts). */
+  /** Of all brokers, without credentials. Empty for a bridge. */
   readonly addresses: readonly string[];
   readonly publish: FairSender["publish"];
   onFrame(listener: (frame: PlazaFrame) => void): Cancel;
@@ -159,3 +160,41 @@ export async function openUplink(
     },
   });
 }
+
+/**
+ * Joins the plazas that several servers have for one village. Each message goes over the bus, and comes back from
+ * there. It is the length of its topic in two bytes, the topic and the payload.
+ */
+export function openBridge(bus: Bus, villageLabel: string): Uplink {
+  const subject = `plaza of ${villageLabel}`;
+  const frames = createListeners<PlazaFrame>();
+  const subscription = bus.subscribe(subject, ({ buffer, byteOffset, length }) => {
+    const message = Buffer.from(buffer, byteOffset, length);
+    if (length < 2) return undefined;
+    const payloadAt = 2 + message.readUInt16BE();
+    const topic = message.toString("utf8", 2, payloadAt);
+    frames.notify({ topic, payload: message.subarray(payloadAt), retained: false });
+    return undefined;
+  });
+  const losses = createListeners<string>();
+  const stopWatching = bus.onLost(() => losses.notify(lostText));
+  return {
+    addresses: [],
+    publish(_sender, topic, payload) {
+      const message = Buffer.concat([new Uint8Array(2), Buffer.from(topic), payload]);
+      message.writeUInt16BE(Buffer.byteLength(topic));
+      bus.publish(subject, message);
+      return true;
+    },
+    onFrame: frames.add,
+    onLost: losses.add,
+    trouble: () => (bus.trouble() === "" ? "" : lostText),
+    async stop() {
+      subscription.cancel();
+      stopWatching();
+    },
+  };
+}
+
+/** Pages show it. The reason of the bus names addresses that are not for them. */
+const lostText = "this server cannot reach the others";

@@ -3,14 +3,14 @@ import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { createMetrics } from "../base/metrics.ts";
+import { createMemoryBus } from "../cluster/bus.ts";
 import { createCensus } from "../cluster/census.ts";
 import { createLeases } from "../cluster/leases.ts";
-import { createMemoryBus } from "../cluster/memory-bus.ts";
-import type { Source } from "../entry/source.ts";
+import type { Source } from "../entry/sources.ts";
 import { emptyBlocklist } from "../entry/testing.ts";
-import { createMemoryStore } from "../store/memory-store.ts";
-import { openBridge } from "./bridge.ts";
-import type { VillageId } from "./village-id.ts";
+import { createMemoryStore } from "../store/local-store.ts";
+import type { VillageId } from "./plaza.ts";
+import { openBridge } from "./uplink.ts";
 import { createVillages } from "./villages.ts";
 
 const source = { mayRequest: () => true, takePlace: () => () => {} } as unknown as Source;
@@ -31,7 +31,7 @@ function createServers() {
         blocklist: emptyBlocklist,
       },
       census: createCensus(clock, bus),
-      uplinkOf: (village) => openBridge(bus, village),
+      uplinkOf: (village) => openBridge(bus, String(village)),
       async startResidents(village) {
         const note = (what: string) =>
           void (village !== 1 && log.push(`${village} ${what} ${name}`));

@@ -18,10 +18,10 @@ import { hash64 } from "../../nara/identity/hash64.ts";
 import { isValidOwnName } from "../../nara/identity/names.ts";
 import { meshPort } from "../../nara/mesh/protocol.ts";
 import { addressKeptMs } from "../../tunnel/handshake.ts";
-import { readIpRange } from "../base/ip-ranges.ts";
+import { readIpRange } from "../base/network-address.ts";
 import { closeCode } from "../entry/connection.ts";
-import { listenOn } from "../entry/listen.ts";
-import { overLimit, type Source } from "../entry/source.ts";
+import { listenOn } from "../entry/http-server.ts";
+import { overLimit, type Source } from "../entry/sources.ts";
 
 export type Addressing =
   | { readonly mode: "ports"; readonly range: PortRange }

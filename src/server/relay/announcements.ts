@@ -10,11 +10,11 @@ import type { ErasedNaras, Plaza, PlazaFrame } from "../../nara/base/ports.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { heyThereTopic } from "../../nara/events/presence.ts";
 import { createPlazaConnection } from "../../nara/runtime/plaza-connection.ts";
-import { authorityOfMeshIp } from "../base/authority.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
+import { authorityOfMeshIp } from "../base/network-address.ts";
 import { createTokenBucket } from "../base/token-bucket.ts";
-import { maxIntroductionBytes, type NaraKey, readIntroduction } from "../plaza/introductions.ts";
+import { maxIntroductionBytes, type NaraKey, readIntroduction } from "../plaza/kept-chaus.ts";
 
 /** All addresses are written as by `parseAuthority`. */
 export interface Announcements {

@@ -2,7 +2,6 @@
  * A call is one HTTP request on the mesh. Its body is read completely before it is forwarded. Its answer
  * comes in pieces, and only as fast as the caller reads. A call counts as memory of the caller's source.
  */
-
 import { maxBatchBytes } from "../../nara/base/limits.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
@@ -23,10 +22,10 @@ import {
   streamLimits,
 } from "../../tunnel/streams.ts";
 import type { WholeResponse } from "../../tunnel/whole-bodies.ts";
-import { authorityOfMeshIp } from "../base/authority.ts";
 import { limits } from "../base/limits.ts";
+import { authorityOfMeshIp } from "../base/network-address.ts";
 import type { Bus } from "../cluster/bus.ts";
-import type { MemoryHold, Source } from "../entry/source.ts";
+import type { MemoryHold, Source } from "../entry/sources.ts";
 
 /**
  * Never rejects.

@@ -1,11 +1,10 @@
 /** Tells naras which other naras they can reach through the relay. (docs/reference/tunnel.md §5) */
-
 import type { Guide, MeshHint } from "../../nara/base/mesh-transport.ts";
 import type { Random } from "../../nara/base/ports.ts";
 import { shuffled } from "../../nara/base/shuffled.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { maxListedNaras } from "../../tunnel/relay-requests.ts";
-import type { Homes } from "../plaza/homes.ts";
+import type { Homes } from "../plaza/villages.ts";
 import { insideDomain } from "./addresses.ts";
 import type { Announcements } from "./announcements.ts";
 import type { NameOwners } from "./names.ts";

@@ -7,17 +7,18 @@ import { lookup, Resolver } from "node:dns/promises";
 import { isIP } from "node:net";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Clock, Log } from "../../nara/base/ports.ts";
-import { type Authority, parseAuthority } from "../base/authority.ts";
 import {
+  type Authority,
   type IpRange,
   ipRangesOf,
   isInRanges,
   isPublic,
   loopbackRanges,
+  parseAuthority,
   privateRanges,
   readIpRange,
-} from "../base/ip-ranges.ts";
-import { interfaceAddresses } from "../entry/own-hosts.ts";
+} from "../base/network-address.ts";
+import { interfaceAddresses } from "../entry/request-rules.ts";
 import { type Addressing, ipv4Text } from "./addresses.ts";
 
 export interface EgressList {

@@ -2,7 +2,6 @@
  * The HTTP requests that the server sends for naras: to naras elsewhere, and to push services. Naras choose
  * the targets, so each one is checked against server-side request forgery (egress-policy.ts).
  */
-
 import { request } from "node:http";
 import { request as requestOverTls } from "node:https";
 import { isIP } from "node:net";
@@ -20,13 +19,12 @@ import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import { type CancelReason, faultOfHead, type RequestHead } from "../../tunnel/frames.ts";
 import { streamLimits } from "../../tunnel/streams.ts";
 import type { WholeResponse } from "../../tunnel/whole-bodies.ts";
-import type { PushEgress } from "../api/web-push-client.ts";
-import { type Authority, parseAuthority } from "../base/authority.ts";
+import type { PushEgress } from "../api/push.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
-import type { Source } from "../entry/source.ts";
-import type { Sources } from "../entry/sources.ts";
-import type { NaraKey } from "../plaza/introductions.ts";
+import { type Authority, parseAuthority } from "../base/network-address.ts";
+import type { Source, Sources } from "../entry/sources.ts";
+import type { NaraKey } from "../plaza/kept-chaus.ts";
 import type { Announcements } from "./announcements.ts";
 import {
   answerOf,

@@ -20,8 +20,7 @@ import {
   refuseRequest,
 } from "../entry/http-server.ts";
 import type { RequestRules } from "../entry/request-rules.ts";
-import { overLimit, type Source } from "../entry/source.ts";
-import type { Sources } from "../entry/sources.ts";
+import { overLimit, type Source, type Sources } from "../entry/sources.ts";
 import {
   type Call,
   type CallAnswer,

@@ -9,11 +9,10 @@ import type { Clock } from "../../nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { readRegistration } from "../api/registrations.ts";
 import { dayMs, limits } from "../base/limits.ts";
-import type { NaraKey } from "../plaza/introductions.ts";
+import type { NaraKey } from "../plaza/kept-chaus.ts";
 import { readLooks } from "../residents/embedded-naras.ts";
-import { type DailyQuota, dayOf, growthOf } from "../store/daily-quota.ts";
-import type { Store } from "../store/store.ts";
-import { tables } from "../store/tables.ts";
+import { type DailyQuota, dayOf, growthOf } from "../store/capacity.ts";
+import { type Store, tables } from "../store/store.ts";
 
 /** Residents pass no `quota`. */
 export interface NameOwners extends Pick<NameOwnersParts, "metKeyOf"> {

@@ -17,11 +17,9 @@ import { type Connection, closeCode } from "../entry/connection.ts";
 import type { RequestRules } from "../entry/request-rules.ts";
 import type { Sources } from "../entry/sources.ts";
 import type { Erasures } from "../erasure/erasures.ts";
-import type { Homes } from "../plaza/homes.ts";
-import type { Villages } from "../plaza/villages.ts";
+import type { Homes, Villages } from "../plaza/villages.ts";
 import type { EmbeddedNaras } from "../residents/embedded-naras.ts";
-import type { Store } from "../store/store.ts";
-import { tables } from "../store/tables.ts";
+import { type Store, tables } from "../store/store.ts";
 import {
   type Addressing,
   createHostAddresses,

@@ -18,7 +18,7 @@ import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { withDeadline } from "../../nara/mesh/ask.ts";
 import { createServing } from "../../nara/mesh/serving.ts";
 import { limits } from "../base/limits.ts";
-import type { MemoryHold, Source } from "../entry/source.ts";
+import type { MemoryHold, Source } from "../entry/sources.ts";
 import { answerOf, type Call, readWhole } from "./calls.ts";
 import type { Directory } from "./directory.ts";
 

@@ -5,8 +5,8 @@ import { chosenQuip } from "../../nara/events/quips.ts";
 import { openManners } from "../../nara/identity/manners.ts";
 import { zeroStatus } from "../../nara/neighbours/status.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
-import { createMemoryBus } from "../cluster/memory-bus.ts";
-import { createMemoryStore } from "../store/memory-store.ts";
+import { createMemoryBus } from "../cluster/bus.ts";
+import { createMemoryStore } from "../store/local-store.ts";
 import type { Store } from "../store/store.ts";
 import { type AskedResident, openEmbeddedNaras } from "./embedded-naras.ts";
 

@@ -15,9 +15,8 @@ import type { EmbeddedNara, LastAction } from "../../nara/view/view.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
-import type { Homes } from "../plaza/homes.ts";
-import type { Store, Table } from "../store/store.ts";
-import { tables } from "../store/tables.ts";
+import type { Homes } from "../plaza/villages.ts";
+import { type Store, type Table, tables } from "../store/store.ts";
 
 /** The part of a resident that is asked. */
 export type AskedResident = Pick<Nara, "name" | "neighbour" | "neighbours" | "runtime" | "me">;

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { dumpLines, type MemoryOwner } from "../../nara/sync/dump.ts";
-import { oneLine } from "../base/log.ts";
+import { oneLine } from "../base/context.ts";
 import { createMemories } from "./memories.ts";
 
 let folder = "";

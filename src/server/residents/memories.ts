@@ -15,8 +15,7 @@ import {
   restoreMemories,
 } from "../../nara/sync/dump.ts";
 import { countUnprovedCheckpoints } from "../../nara/trust/checkpoint-proof.ts";
-import { errorReason } from "../base/error-code.ts";
-import { replaceFile } from "../base/replace-file.ts";
+import { errorReason, replaceFile } from "../base/file-system.ts";
 import type { Options } from "../options/options.ts";
 
 export interface MemoriesParts {

@@ -1,7 +1,14 @@
-/** Describes the machine on which residents run. */
+/** Creates the nara of a resident, and describes the machine on which it runs. */
 import { existsSync, readFileSync } from "node:fs";
 import { availableParallelism, hostname, loadavg, uptime } from "node:os";
 import type { HostFigures, HostInfo } from "../../nara/identity/host.ts";
+import { residentEndpoints } from "../../nara/mesh/endpoints/resident-endpoints.ts";
+import { createNara, type Nara, type NaraParts } from "../../nara/nara.ts";
+
+/** Creates a nara that lives in a server. It proposes its first checkpoint early, and can be a guide. */
+export const createResidentNara = (
+  parts: Omit<NaraParts, "checkpointSchedule" | "extraEndpoints">,
+): Nara => createNara({ ...parts, checkpointSchedule: "early", extraEndpoints: residentEndpoints });
 
 const mib = 1024 * 1024;
 

@@ -1,48 +1,43 @@
 /** The residents of the server's own villages, with all that they do for the server and its visitors. */
-
 import { LRUCache } from "lru-cache";
 import { noMesh } from "../../adapters/no-mesh.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
-import type { Guide } from "../../nara/base/mesh-transport.ts";
-import { maxGuides } from "../../nara/base/mesh-transport.ts";
-import type { Outcome } from "../../nara/base/outcome.ts";
-import { accept } from "../../nara/base/outcome.ts";
+import { type Guide, maxGuides } from "../../nara/base/mesh-transport.ts";
+import { accept, type Outcome } from "../../nara/base/outcome.ts";
 import type { Cancel, Ports } from "../../nara/base/ports.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
+import { heyThereTopic } from "../../nara/events/presence.ts";
+import { encodeSyncEvent, newestFirst, withKnownId } from "../../nara/events/sync-event.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { isQuiet } from "../../nara/identity/manners.ts";
 import type { MemoryProfile } from "../../nara/identity/memory-mode.ts";
+import type { Ledger } from "../../nara/ledger/ledger-types.ts";
 import type { Acquaintance } from "../../nara/trust/acquaintances.ts";
+import type { Keyring } from "../../nara/trust/keyring.ts";
 import type { WebApi } from "../../nara/web-api/web-api.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { Options } from "../options/options.ts";
-import type { Homes } from "../plaza/homes.ts";
 import type { ServerPlaza } from "../plaza/plaza.ts";
-import type { VillageResidents } from "../plaza/villages.ts";
+import type { Homes, VillageResidents } from "../plaza/villages.ts";
 import type { Relay } from "../relay/relay.ts";
 import type { Store } from "../store/store.ts";
 import { openBackup } from "./backup.ts";
-import { startDailyLife } from "./daily-life.ts";
 import type { EmbeddedNaras } from "./embedded-naras.ts";
 import type { GuardedResident } from "./heap-guard.ts";
 import { createMemories } from "./memories.ts";
 import { minuteOfDay } from "./node-host.ts";
-import { recentHeyTheres } from "./recent-hey-theres.ts";
-import type { ChosenResidents } from "./resident-souls.ts";
-import type { Resident, Residents } from "./residents.ts";
-import { startResidents } from "./residents.ts";
-import { soulsOfVillage } from "./stored-souls.ts";
-import { createTroupe } from "./troupe.ts";
-import { createWelcome } from "./welcome.ts";
+import { type Resident, type Residents, startResidents } from "./residents.ts";
+import { type ChosenResidents, soulsOfVillage } from "./souls.ts";
+import { createTroupe, createWelcome, startDailyLife } from "./troupe.ts";
 
 export interface OwnResidents {
   /** Those of the first village. */
   readonly keys: readonly Guide[];
   /** The residents of a village, also if they run at another server. */
   guidesOf(village: number): Promise<readonly Guide[]>;
-  /** What a Go nara gets when it subscribes to this topic (recent-hey-theres.ts). */
+  /** What a Go nara gets when it subscribes to this topic. */
   recentMessagesOn(topic: string): readonly string[];
   /** In the order of `keys`. Each resolves when its resident has joined, if the web APIs are on. */
   webApis(): readonly Promise<WebApi>[];
@@ -225,4 +220,35 @@ function runVillage(parts: OwnResidentsParts, run: VillageRun): Residents {
       for (const stop of afterChau) stop();
     },
   };
+}
+
+interface GreetingResident {
+  readonly name: string;
+  readonly runtime: {
+    readonly ledger: Pick<Ledger, "targeting">;
+    readonly keyring: Pick<Keyring, "idOf">;
+  };
+}
+
+/** Enough for several attempts to connect. Go naras take events of the last five minutes as signs of life. */
+const maxAgeNs = 120_000_000_000n;
+
+/**
+ * When a server restarts with its plaza, Go naras come back up to 34 s later, and have missed the hey_theres of its
+ * residents. Their ledgers end with the chaus, so they would count every howdy and newspaper as another restart.
+ * So the plaza sends them these hey_theres when they subscribe (docs/explanation/trust-and-life.md).
+ *
+ * The latest hey_there of each resident, if it is recent. Empty for other topics.
+ */
+export function recentHeyTheres(
+  topic: string,
+  residents: readonly GreetingResident[],
+  nowNs: bigint,
+): readonly string[] {
+  if (topic !== heyThereTopic) return [];
+  return residents.flatMap(({ name, runtime: { ledger, keyring } }) => {
+    const [latest] = newestFirst(ledger.targeting("hey-there", name));
+    const isRecent = latest !== undefined && nowNs - latest.tsNs < maxAgeNs;
+    return isRecent ? encodeSyncEvent(withKnownId(latest, keyring.idOf)) : [];
+  });
 }

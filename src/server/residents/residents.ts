@@ -1,14 +1,22 @@
 /** Starts and stops the naras that live in the server. They are the same program as in a page. */
 
+import { isDeepStrictEqual } from "node:util";
 import { noMesh } from "../../adapters/no-mesh.ts";
 import type { Guide, MeshTransport } from "../../nara/base/mesh-transport.ts";
 import type { Cancel, Clock, Crypto, Log, Plaza, Ports, Random } from "../../nara/base/ports.ts";
-import type { Identity } from "../../nara/identity/identity.ts";
+import type { Sharing } from "../../nara/base/sharing.ts";
+import { createIdentity, type Identity, mintIdentity } from "../../nara/identity/identity.ts";
+import { minMemoryEvents } from "../../nara/identity/memory-bounds.ts";
+import { type MemoryProfile, memoryProfile } from "../../nara/identity/memory-mode.ts";
+import { villageResidentName } from "../../nara/identity/names.ts";
+import { bindSoul } from "../../nara/identity/soul.ts";
+import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { MemoryOwner } from "../../nara/sync/dump.ts";
 import type { WebApi } from "../../nara/web-api/web-api.ts";
+import { limits } from "../base/limits.ts";
+import type { VillageResidents } from "../plaza/villages.ts";
 import type { AskedResident } from "./embedded-naras.ts";
 import type { GuardedResident } from "./heap-guard.ts";
-import { createResidentSharing } from "./resident-sharing.ts";
 import type { Entertainer } from "./troupe.ts";
 
 /** What the server needs from a nara. */
@@ -93,4 +101,96 @@ export function startResidents(parts: ResidentsParts): Residents {
       await Promise.all(joined.map((one) => (isReplaced ? one.stopWithoutChau() : one.stop())));
     },
   };
+}
+
+/**
+ * What the residents of one village share (nara/base/sharing.ts).
+ *
+ * @param ledgers of the residents. They are the only place in which events are kept
+ */
+export function createResidentSharing(ledgers: () => readonly Pick<Ledger, "get">[]): Sharing {
+  const results = new WeakMap<object, Map<string, unknown>>();
+  return {
+    once<Value>(purpose: string, key: object, compute: () => Value): Value {
+      const ofKey = results.get(key) ?? new Map<string, unknown>();
+      if (!ofKey.has(purpose)) results.set(key, ofKey.set(purpose, compute()));
+      return ofKey.get(purpose) as Value;
+    },
+    keptCopyOf(event) {
+      for (const ledger of ledgers()) {
+        const kept: unknown = ledger.get(event.id);
+        // An id covers neither the signer nor all fields.
+        if (kept !== undefined && isDeepStrictEqual(kept, event)) return kept as typeof event;
+      }
+      return event;
+    },
+  };
+}
+
+/** They only need to know who is there. */
+export const websiteMemory: MemoryProfile = {
+  ...memoryProfile("custom"),
+  maxEvents: minMemoryEvents,
+};
+
+/** Each message counts more than its length, because of the records that it causes. */
+const bytesPerMessage = 2 * 1024;
+
+/** The residents of the village of a website. New ones replace them before they remember too much. */
+export function startWebsiteResidents(
+  parts: Pick<ResidentsParts, "clock" | "random" | "crypto" | "log" | "create">,
+  plaza: Plaza,
+): VillageResidents {
+  /** Undefined after the stop. */
+  let present: Residents | undefined;
+  let previousStopped: Promise<unknown> | undefined;
+
+  const start = (): Residents => {
+    let heardBytes = 0;
+    const residents = startResidents({
+      ...parts,
+      identities: Array.from({ length: limits.website.residents }, () =>
+        mintVillageResident(parts.random.bytes(32)),
+      ),
+      guides: [],
+      plaza: withListener(plaza, (bytes) => {
+        heardBytes += bytes + bytesPerMessage;
+        if (heardBytes < limits.website.heardBytes || present !== residents) return;
+        present = start();
+        previousStopped = Promise.all([previousStopped, residents.stop()]).then(() => {});
+      }),
+    });
+    return residents;
+  };
+
+  present = start();
+  return {
+    joined: present.allJoined,
+    // Those of another server have other souls, so these always say chau.
+    async stop() {
+      const last = present;
+      present = undefined;
+      await Promise.all([previousStopped, last?.stop()]);
+    },
+  };
+}
+
+/** The same plaza, which also reports the length of each message that arrives. */
+const withListener = (plaza: Plaza, onMessage: (bytes: number) => void): Plaza => ({
+  address: plaza.address,
+  connect: (attempt) =>
+    plaza.connect({
+      ...attempt,
+      onFrame(frame) {
+        attempt.onFrame(frame);
+        onMessage(frame.payload.length);
+      },
+    }),
+});
+
+/** @param fingerprint 32 random bytes */
+function mintVillageResident(fingerprint: Uint8Array): Identity {
+  const minted = mintIdentity(fingerprint);
+  const name = villageResidentName(minted.name);
+  return { ...createIdentity(bindSoul(minted.soul.seed, name), name), isNewborn: true };
 }

@@ -9,10 +9,15 @@
  */
 import { postcards } from "../../locales/en/resident-lines.ts";
 import { setNewest } from "../../nara/base/bounded-map.ts";
-import type { Clock, Random } from "../../nara/base/ports.ts";
+import { minAbsenceMs } from "../../nara/base/limits.ts";
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import { pick } from "../../nara/base/pick.ts";
+import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
+import { createRateLimit } from "../../nara/base/rate-limit.ts";
 import { shuffled } from "../../nara/base/shuffled.ts";
 import { withTarget } from "../../nara/events/quips.ts";
 import { topicsByCharacter } from "../../nara/events/social.ts";
+import { stamps } from "../../nara/events/social-reasons.ts";
 import { newestFirst } from "../../nara/events/sync-event.ts";
 import { type CharacterId, findCharacter } from "../../nara/identity/characters.ts";
 import { browserBadge } from "../../nara/identity/flair.ts";
@@ -173,4 +178,203 @@ export async function tellWitnesses(
   if (latest === undefined) return;
   const others = witnesses.filter((witness) => witness !== target);
   await Promise.all(others.map((witness) => runtime.mesh.client.sendEvent(witness, latest)));
+}
+
+export interface Welcomer {
+  /** From now on, this resident notices arrivals. */
+  add(resident: Entertainer): void;
+  /** Whether a visitor is in its first minute. The daily life leaves it out until then. */
+  isWelcoming(name: string): boolean;
+  /** Cancels the welcomes that are under way. */
+  stop(): void;
+}
+
+type WelcomeAction = "tease" | "postcard" | "wave" | "banter";
+type WelcomeKind = "welcome" | "welcomeBack";
+
+/** Times are after the arrival. A newcomer's page shows its birth first, so its script begins later. */
+const scripts: Readonly<Record<WelcomeKind, readonly (readonly [ms: number, WelcomeAction])[]>> = {
+  welcome: [
+    [11_000, "tease"],
+    [18_000, "postcard"],
+    [27_000, "wave"],
+    [38_000, "banter"],
+    [50_000, "wave"],
+  ],
+  welcomeBack: [
+    [9000, "wave"],
+    [17_000, "postcard"],
+    [28_000, "banter"],
+    [39_000, "wave"],
+    [50_000, "banter"],
+  ],
+};
+export const welcomeMs = 60_000;
+/** An older hey_there or wave was fetched from a neighbour's memory, and is no arrival. */
+const maxAgeMs = 10_000;
+/** For all visitors together. Every postcard travels to all naras, so a crowd does not get one each. */
+const perMinute: Readonly<Record<WelcomeAction, number>> = {
+  tease: 20,
+  postcard: 3,
+  wave: 40,
+  banter: 6,
+};
+/** Visitors whose last arrival is remembered. */
+const maxVisitors = 1000;
+
+/**
+ * Residents fill a visitor's first minute with five things (docs/explanation/residents.md). A visitor
+ * that returns is not teased. A nara in a hidden page never leaves, so it announces its user's return
+ * with a wave.
+ */
+export function createWelcome(troupe: Troupe): Welcomer {
+  const { clock } = troupe;
+  const arrivalsMs = new Map<string, number>();
+  const timers = new Set<Cancel>();
+  const isWithinRate = createRateLimit(clock, Object.keys(perMinute).length);
+
+  const welcome = (visitor: string, occasion: WelcomeKind): void => {
+    const greeters = new Set<Entertainer>();
+    /** The residents take turns, as long as there are enough of them. */
+    const nextGreeter = (): Entertainer | undefined => {
+      const residents = troupe.available();
+      const greeter = residents.find((resident) => !greeters.has(resident)) ?? residents[0];
+      if (greeter !== undefined) greeters.add(greeter);
+      return greeter;
+    };
+    const actions: Readonly<Record<WelcomeAction, () => unknown>> = {
+      tease: () => troupe.teaseVisitor(visitor, [visitor]),
+      postcard: async () =>
+        (await troupe.sendGreeting(occasion, visitor)) || troupe.teaseResident([visitor]),
+      wave: () => nextGreeter()?.wave(visitor),
+      banter: () => troupe.teaseResident([visitor]),
+    };
+    for (const [afterMs, action] of scripts[occasion]) {
+      const cancel = clock.after(afterMs, () => {
+        timers.delete(cancel);
+        if (troupe.visitors().includes(visitor) && isWithinRate(action, perMinute[action]))
+          void actions[action]();
+      });
+      timers.add(cancel);
+    }
+  };
+
+  return {
+    add({ runtime: { ledger } }) {
+      ledger.onAdd(({ event }) => {
+        const { kind, emitter: name, tsNs } = event;
+        const isUserBack = event.kind === "social" && event.payload.reason === "wave-on-return";
+        if ((kind !== "hey-there" && !isUserBack) || msOf(clock.nowNs() - tsNs) > maxAgeMs) return;
+        const isRecent = (atMs: number): boolean => msOf(tsNs) - atMs < minAbsenceMs;
+        const lastArrivalMs = arrivalsMs.get(name);
+        if (lastArrivalMs !== undefined && isRecent(lastArrivalMs)) return;
+        setNewest(arrivalsMs, name, msOf(tsNs), maxVisitors);
+        if (isUserBack) return welcome(name, "welcomeBack");
+        const earlier = ledger.about(name).filter((other) => other.tsNs < tsNs);
+        const isReload = earlier.some(
+          (other) => other.emitter === name && isRecent(msOf(other.tsNs)),
+        );
+        if (isReload) return;
+        const isNewcomer = earlier.length === 0 && lastArrivalMs === undefined;
+        welcome(name, isNewcomer ? "welcome" : "welcomeBack");
+      });
+    },
+    isWelcoming(name) {
+      const arrivalMs = arrivalsMs.get(name);
+      return arrivalMs !== undefined && msOf(clock.nowNs()) - arrivalMs < welcomeMs;
+    },
+    stop() {
+      for (const cancel of timers) cancel();
+    },
+  };
+}
+
+/** Time between two turns. */
+const pauseMs = { min: 25_000, max: 35_000 };
+/** A postcard visits every nara, so residents write none for a larger audience. */
+const maxPostcardReaders = 12;
+/** Visitors that are told about a turn at once. The others read it in zines. */
+const maxWitnesses = 10;
+/** An older postcard is not answered. */
+const answerWithinMs = 90_000;
+
+interface Turn {
+  /** In random order. */
+  readonly residents: readonly [Entertainer, ...Entertainer[]];
+  /** One of the witnesses. */
+  readonly visitor: string;
+  readonly witnesses: readonly string[];
+}
+
+/** Resolves to false if nothing happened. */
+type TurnAction = (troupe: Troupe, turn: Turn) => Promise<boolean>;
+
+const waveAtResident: TurnAction = async (troupe, { residents: [actor, other], witnesses }) =>
+  other !== undefined && troupe.wave(actor, other.name, witnesses);
+
+const routine: readonly TurnAction[] = [
+  (troupe, { visitor, witnesses }) => troupe.teaseVisitor(visitor, witnesses),
+  waveAtResident,
+  async (troupe) => troupe.visitors().length <= maxPostcardReaders && troupe.sendNews(),
+  (troupe, turn) =>
+    answerPostcard(troupe, turn, (writer) => turn.residents.some(({ name }) => name === writer)),
+  (troupe, { witnesses }) => troupe.teaseResident(witnesses),
+  (troupe, { residents: [actor], visitor, witnesses }) => troupe.wave(actor, visitor, witnesses),
+];
+
+/**
+ * While a visitor is online, a resident waves, teases, writes a postcard or answers one about every
+ * half minute, so that Home has something true to show (docs/explanation/residents.md). The pace is
+ * that of the whole village, however many visitors it has.
+ *
+ * @returns a function that ends it
+ */
+export function startDailyLife(troupe: Troupe, welcome: Pick<Welcomer, "isWelcoming">): Cancel {
+  const { clock, random } = troupe;
+  let turnCount = 0;
+
+  const takeTurn = async (): Promise<void> => {
+    const [actor, ...others] = troupe.available();
+    const audience = troupe.visitors().filter((name) => !welcome.isWelcoming(name));
+    const witnesses = shuffled(audience, random).slice(0, maxWitnesses);
+    const [visitor] = witnesses;
+    if (actor === undefined || visitor === undefined) return;
+    const turn: Turn = { residents: [actor, ...others], visitor, witnesses };
+    // A visitor's postcard does not wait for its place in the routine.
+    if (await answerPostcard(troupe, turn, (writer) => audience.includes(writer))) return;
+    const action = routine[turnCount++ % routine.length];
+    if ((await action?.(troupe, turn)) || (await troupe.teaseResident(witnesses))) return;
+    await waveAtResident(troupe, turn);
+  };
+
+  const schedule = (): Cancel =>
+    clock.after(pauseMs.min + random.fraction() * (pauseMs.max - pauseMs.min), () => {
+      cancel = schedule();
+      void takeTurn();
+    });
+  let cancel = schedule();
+  return () => cancel();
+}
+
+/** Sends a stamp for a recent postcard that no resident has answered yet. */
+async function answerPostcard(
+  { clock, random }: Troupe,
+  { residents, witnesses }: Turn,
+  isEligible: (writer: string) => boolean,
+): Promise<boolean> {
+  const cards = residents.flatMap((carrier) =>
+    carrier.view().postcards.carriedCards.map((card) => ({ ...card, carrier })),
+  );
+  const answeredIds = new Set(cards.filter(({ answer }) => answer !== "").map(({ id }) => id));
+  const card = cards.find(
+    ({ id, from, atMs }) =>
+      from.role === "author" &&
+      isEligible(from.name) &&
+      !answeredIds.has(id) &&
+      msOf(clock.nowNs()) - atMs < answerWithinMs,
+  );
+  if (card === undefined) return false;
+  if (!(await card.carrier.answerPostcard(card.id, pick(stamps, random) ?? "🌸")).ok) return false;
+  await tellWitnesses(card.carrier, card.from.name, witnesses);
+  return true;
 }

@@ -9,8 +9,7 @@ import { join } from "node:path";
 import { errorMessage } from "../../nara/base/error-message.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import type { Store } from "./store.ts";
-import { tables } from "./tables.ts";
+import { type Store, tables } from "./store.ts";
 
 /**
  * The migration at index N upgrades version N. Each must be idempotent, because it runs again after a crash,

@@ -5,8 +5,15 @@
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
 import { createKeyQueues } from "./key-queues.ts";
-import type { Store, Table, TableSpec, TableUsage, WriteResult } from "./store.ts";
-import { bookkeepingBytes, maxKeyBytes } from "./store.ts";
+import {
+  bookkeepingBytes,
+  maxKeyBytes,
+  type Store,
+  type Table,
+  type TableSpec,
+  type TableUsage,
+  type WriteResult,
+} from "./store.ts";
 
 /** Holds the values of one table. It gets one call at a time for each key, and never rejects. */
 export interface TableMedium {
@@ -197,4 +204,31 @@ function openTable(
       while (!isIdle());
     },
   };
+}
+
+/** A store that forgets everything when the process ends. */
+export function createMemoryStore(clock: Clock): Store {
+  const maxTableBytes = limits.server.memoryTableBytes;
+  const store = createLocalStore(clock, () => {
+    const values = new Map<string, Uint8Array>();
+    let bytes = 0;
+    const sizeOf = (key: string): number => values.get(key)?.length ?? 0;
+    return {
+      load: async () => [],
+      usedRatio: () => bytes / maxTableBytes,
+      read: async (key) => values.get(key)?.slice(),
+      async write(key, value) {
+        const total = bytes + value.length - sizeOf(key);
+        if (total > maxTableBytes) return false;
+        bytes = total;
+        values.set(key, value);
+        return true;
+      },
+      async remove(key) {
+        bytes -= sizeOf(key);
+        return values.delete(key);
+      },
+    };
+  });
+  return { ...store, maxTableBytes };
 }

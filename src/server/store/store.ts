@@ -2,6 +2,10 @@
  * The port for everything that the server keeps: tables of keys and bytes that expire.
  * Every adapter passes store-acceptance.ts.
  */
+import type * as v from "valibot";
+import { parseJsonAs } from "../../nara/base/schemas.ts";
+import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { limits } from "../base/limits.ts";
 
 export interface TableSpec {
   /** Letters a–z, digits and "-". It becomes the name of a folder, or of a bucket in NATS. */
@@ -76,3 +80,24 @@ export interface Store {
   /** Waits for all writes. Later writes fail. */
   close(): Promise<void>;
 }
+
+export type TableId = keyof typeof limits.store;
+
+/**
+ * The catalogue of all tables. A row in `limits.store` adds one, and export, erasure and metrics find it here.
+ * The name of a table is its id in kebab case. It is part of the stored format, so renaming needs a migration.
+ */
+export const tables = Object.fromEntries(
+  Object.entries(limits.store).map(([id, capacity]): [string, TableSpec] => [
+    id,
+    { name: id.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`), ...capacity },
+  ]),
+) as Readonly<Record<TableId, TableSpec>>;
+
+export const encodeJson = (value: unknown): Uint8Array => utf8(JSON.stringify(value));
+
+/** Returns undefined if the entry is absent or damaged. */
+export const decodeJson = <Value>(
+  schema: v.GenericSchema<unknown, Value>,
+  bytes: Uint8Array | undefined,
+): Value | undefined => bytes && parseJsonAs(schema, fromUtf8(bytes));

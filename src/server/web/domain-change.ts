@@ -8,7 +8,7 @@ import {
   formatDomainChange,
 } from "../../shared/domain-change.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
-import { isInRanges, isPublic, loopbackRanges } from "../base/ip-ranges.ts";
+import { isInRanges, isPublic, loopbackRanges } from "../base/network-address.ts";
 import type { Options } from "../options/options.ts";
 import type { WebRoutes } from "./web-routes.ts";
 

@@ -7,17 +7,16 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync, gzipSync } from "node:zlib";
-import { type Context, Hono, type HonoRequest } from "hono";
+import { type Context, Hono, type HonoRequest, type MiddlewareHandler } from "hono";
 import { etag, RETAINED_304_HEADERS } from "hono/etag";
+import { secureHeaders } from "hono/secure-headers";
 import { serveStatic } from "hono/serve-static";
 import { LRUCache } from "lru-cache";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { type View, viewAt } from "../../shared/addresses.ts";
 import { type DomainChange, handoverPath } from "../../shared/domain-change.ts";
 import { withDomainChange } from "./domain-change.ts";
-import { viewInPreview, withLinkPreview } from "./link-preview.ts";
-import { answerOembed } from "./oembed.ts";
-import { type PageKind, pageHeaders } from "./page-headers.ts";
+import { answerOembed, viewInPreview, withLinkPreview } from "./link-preview.ts";
 import { inPieces } from "./web-routes.ts";
 
 interface StoredFile {
@@ -168,5 +167,85 @@ function stored(bytes: Uint8Array): StoredFile {
     plain: new Uint8Array(bytes),
     gzipped: isSmaller ? gzipped : undefined,
     etag: `W/"${hash}"`,
+  };
+}
+
+export type PageKind = "page" | "nara" | "village";
+
+const self = "'self'";
+const none = "'none'";
+
+/**
+ * What browsers may do with the page, and with the two frames for other websites.
+ *
+ * @param indexHtml the build writes one script into it and into the village (src/ui/app/guard-files.ts)
+ * @param embedOn origins of websites that may show the frames; an empty list means all
+ */
+export function pageHeaders(
+  indexHtml: string,
+  embedOn: readonly string[],
+): Readonly<Record<PageKind, MiddlewareHandler>> {
+  const script = /<script>(.*?)<\/script>/s.exec(indexHtml)?.[1] ?? "";
+  const scriptSrc = [self, `'sha256-${createHash("sha256").update(script).digest("base64")}'`];
+  const popups = ["allow-popups", "allow-popups-to-escape-sandbox"];
+  // HSTS would bind the operator's whole domain, and the policy says who may show a frame.
+  const common = {
+    strictTransportSecurity: false,
+    xFrameOptions: false,
+    originAgentCluster: false,
+  };
+  const commonPolicy = { baseUri: [none], formAction: [none], objectSrc: [none] };
+  const frame = {
+    ...common,
+    crossOriginOpenerPolicy: false,
+    crossOriginEmbedderPolicy: "require-corp",
+    crossOriginResourcePolicy: "cross-origin",
+  };
+  // `*` would refuse pages that were opened from a file.
+  const framePolicy = {
+    ...commonPolicy,
+    ...(embedOn.length > 0 && { frameAncestors: [self, ...embedOn] }),
+  };
+  return {
+    page: secureHeaders({
+      ...common,
+      contentSecurityPolicy: {
+        ...commonPolicy,
+        defaultSrc: [self],
+        scriptSrc,
+        // People can choose any broker.
+        connectSrc: [self, "ws:", "wss:"],
+        imgSrc: [self, "data:"],
+        styleSrc: [self],
+        // For the colours of an aura.
+        styleSrcAttr: ["'unsafe-inline'"],
+        workerSrc: [self],
+        frameAncestors: [none],
+      },
+      // The camera reads the link code of another device.
+      permissionsPolicy: { camera: ["self"], geolocation: [], microphone: [] },
+    }),
+    // This sandbox gives the frame no origin, so it cannot reach what the visitor has stored here.
+    nara: secureHeaders({
+      ...frame,
+      contentSecurityPolicy: {
+        ...framePolicy,
+        defaultSrc: [none],
+        connectSrc: [self],
+        scriptSrc: [self],
+        styleSrc: [self],
+        sandbox: ["allow-scripts", ...popups],
+      },
+    }),
+    // A guest needs a worker and storage, and so the origin of the server.
+    village: secureHeaders({
+      ...frame,
+      contentSecurityPolicy: {
+        ...framePolicy,
+        defaultSrc: [self],
+        scriptSrc,
+        sandbox: ["allow-scripts", "allow-same-origin", ...popups],
+      },
+    }),
   };
 }

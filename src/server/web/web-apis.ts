@@ -14,12 +14,12 @@ import {
   dataOnlyHeaders,
   type HttpCall,
   holdUntilClosed,
+  hostAndPort,
+  listenOn,
   refuseRequest,
 } from "../entry/http-server.ts";
-import { hostAndPort, listenOn } from "../entry/listen.ts";
 import type { RequestRules } from "../entry/request-rules.ts";
-import { overLimit } from "../entry/source.ts";
-import type { Sources } from "../entry/sources.ts";
+import { overLimit, type Sources } from "../entry/sources.ts";
 
 export interface WebApis {
   /** One URL for each resident, in the order of the residents. */

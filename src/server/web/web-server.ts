@@ -24,16 +24,13 @@ import {
 } from "../entry/connection.ts";
 import { createHttpServer, type HttpCall, refuseRequest } from "../entry/http-server.ts";
 import type { RequestRefusal, RequestRules } from "../entry/request-rules.ts";
-import type { Source } from "../entry/source.ts";
-import type { Sources } from "../entry/sources.ts";
-import type { VillageId } from "../plaza/village-id.ts";
+import type { Source, Sources } from "../entry/sources.ts";
+import type { VillageId } from "../plaza/plaza.ts";
 import type { Store } from "../store/store.ts";
 import { createCards } from "./cards.ts";
+import { createRecoveryRoutes, createRendezvous } from "./device-routes.ts";
 import { createDomainChangeRoutes } from "./domain-change.ts";
-import { createEmbedNews } from "./embed-news.ts";
-import { createPatRoute, type PatCounter } from "./pats.ts";
-import { createRecoveryRoutes } from "./recovery-routes.ts";
-import { createRendezvous } from "./rendezvous.ts";
+import { createEmbedNews, createPatRoute, type PatCounter } from "./embed-routes.ts";
 import { errorPage, isForEmbeds } from "./static-pages.ts";
 import type { WebRoutes } from "./web-routes.ts";
 

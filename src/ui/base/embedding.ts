@@ -42,7 +42,7 @@ const scriptOf = (origin: string): string => `<script src="${origin}/embed.js" a
 const minPauseMs = 5000;
 
 /**
- * Follows what the server knows about one nara (`src/server/web/embed-news.ts`).
+ * Follows what the server knows about one nara (`src/server/web/embed-routes.ts`).
  *
  * @param onNews gets null while no resident has met the nara, and the time of the server.
  */

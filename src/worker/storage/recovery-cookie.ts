@@ -1,6 +1,6 @@
 /**
  * The client of the recovery cookie (docs/explanation/devices.md). The cookie is `HttpOnly`, so only the
- * server can read and write it (src/server/web/recovery-routes.ts). Requests are serialised, so a slow
+ * server can read and write it (src/server/web/device-routes.ts). Requests are serialised, so a slow
  * renewal cannot undo a later deletion.
  */
 import * as v from "valibot";

@@ -1,0 +1,89 @@
+import { expect, onTestFinished, test } from "vitest";
+import { utf8 } from "../../nara/codec/utf8.ts";
+import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createMemoryBus } from "../cluster/bus.ts";
+import { openBlocklist } from "../entry/blocklist.ts";
+import { createMemoryStore } from "../store/local-store.ts";
+import { tables } from "../store/store.ts";
+import type { AdminCommand } from "./command.ts";
+import { blockCommand, unblockCommand } from "./moderation.ts";
+
+const key = `${"A".repeat(43)}=`;
+
+function start() {
+  const clock = createVirtualClock();
+  const deps = { clock, store: createMemoryStore(clock), bus: createMemoryBus(), log: () => {} };
+  const run = async (command: AdminCommand, ...operands: string[]): Promise<string> => {
+    const lines: string[] = [];
+    const print = (line: string) => lines.push(line);
+    const result = await command.run({ operands, switches: new Set() }, { ...deps, print });
+    await clock.settle();
+    return result.ok ? lines.join("\n") : result.refusal;
+  };
+  const startServer = async () => {
+    const blocklist = await openBlocklist(deps, { blocklist: undefined, contact: undefined });
+    onTestFinished(blocklist.stop);
+    return blocklist;
+  };
+  return { ...deps, run, startServer };
+}
+
+test("a name is blocked and unblocked with its key, on servers that run and that start later", async () => {
+  const { store, run, startServer } = start();
+  await store.table(tables.names).put("eve", utf8(key));
+  const running = await startServer();
+  expect(await run(blockCommand, "eve")).toBe(`Blocked eve.\nBlocked ${key} (the key of eve).`);
+  const servers = [running, await startServer()];
+  const blocked = () => servers.flatMap(({ hasNara }) => [hasNara("eve"), hasNara(key)]);
+  expect(blocked()).toEqual([true, true, true, true]);
+  expect(await run(blockCommand)).toMatch(/^\S+ {2}eve\n\S+ {2}\S+ \(the key of eve\)$/);
+  await run(unblockCommand, "eve");
+  expect(blocked()).toEqual([false, false, false, false]);
+});
+
+test("a network can be unblocked in another notation", async () => {
+  const { run, startServer } = start();
+  const server = await startServer();
+  await run(blockCommand, "2001:DB8:0::/48");
+  await run(blockCommand, "203.0.113.6/32");
+  expect(["2001:db8::1", "203.0.113.6"].map(server.hasAddress)).toEqual([true, true]);
+  await run(unblockCommand, "2001:db8::/48");
+  await run(unblockCommand, "203.0.113.6");
+  expect(await run(blockCommand)).toContain("no blocks");
+});
+
+test("mistakes are pointed out", async () => {
+  const { run } = start();
+  expect(await run(blockCommand, "10.0.0.0/33")).toContain("is not a name, a public key");
+  expect(await run(blockCommand, "nobody")).toContain("Check the spelling");
+  expect(await run(unblockCommand, "eve")).toContain("is not in the list");
+});
+
+test("a name that looks like an address or an option is never mistaken for one", async () => {
+  const { run, startServer } = start();
+  const [server, name] = [await startServer(), "203.0.113.6"];
+  expect(await run(blockCommand, name)).toContain(`Write ${name}/32 or name:${name}`);
+  for (const target of [name, "--yes", "eve"]) await run(blockCommand, `name:${target}`);
+  expect([name, "--yes", "eve"].every((blocked) => server.hasNara(blocked))).toBe(true);
+  expect(server.hasAddress(name)).toBe(false);
+  await run(unblockCommand, `name:${name}`);
+  await run(blockCommand, `${name}/32`);
+  expect([server.hasNara(name), server.hasAddress(name)]).toEqual([false, true]);
+});
+
+test("a name that is known only from a newspaper is blocked without the key in it", async () => {
+  const { store, run } = start();
+  const looks = {
+    name: "eve",
+    id: "",
+    publicKey: key,
+    flair: "",
+    trend: "",
+    trendEmoji: "",
+    buzz: 0,
+  };
+  const personality = { agreeableness: 0, sociability: 0, chill: 0 };
+  const stored = JSON.stringify({ ...looks, personality, aura: { primary: "", secondary: "" } });
+  await store.table(tables.metLooks).put("eve", utf8(stored));
+  expect(await run(blockCommand, "eve")).toMatch(/^Blocked eve.\nNo key has proven this name/);
+});

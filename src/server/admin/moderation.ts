@@ -1,0 +1,178 @@
+/** `nara-tab reports`, `block` and `unblock`. Each key of the table `blocks` is a name, a public key or a network. */
+import * as v from "valibot";
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { isValidPeerName } from "../../nara/identity/names.ts";
+import { type AbuseReport, reportSchema } from "../api/reports.ts";
+import { readIpRange } from "../base/network-address.ts";
+import {
+  blocksChangedSubject,
+  classifyBlock,
+  formatName,
+  withoutNamePrefix,
+} from "../entry/blocklist.ts";
+import { quoted } from "../options/given-options.ts";
+import { readProvenKey } from "../relay/names.ts";
+import { readLooks } from "../residents/embedded-naras.ts";
+import { decodeJson, encodeJson, type Table, tables } from "../store/store.ts";
+import type { AdminCommand } from "./command.ts";
+
+export const reportsCommand: AdminCommand = {
+  operands: ["[ID]"],
+  switches: ["dismiss"],
+  help: "list the reports of users, show one, or delete one that you have handled",
+  async run({ operands: [id], switches }, { store, print }) {
+    const table = store.table(tables.reports);
+    const read = async (key: string) => decodeJson(reportSchema, await table.get(key));
+    if (id === undefined) {
+      if (switches.has("dismiss")) return refuse("usage: nara-tab reports ID --dismiss");
+      const lines = [];
+      for (const key of await table.list("")) {
+        const report = await read(key);
+        if (report !== undefined) lines.push(summarise(key, report));
+      }
+      // Each line starts with its time.
+      for (const line of lines.sort()) print(escapeControls(line));
+      if (lines.length === 0) print("There are no reports.");
+      return accept(undefined);
+    }
+    const report = /^[0-9a-f]{16}$/.test(id) ? await read(id) : undefined;
+    if (report === undefined) return refuse(`there is no report ${id}`);
+    if (switches.has("dismiss")) {
+      if (!(await table.delete(id))) return refuse(`report ${id} could not be deleted`);
+      print(`Dismissed report ${id}.`);
+    } else for (const line of formatReport(report)) print(escapeControls(line));
+    return accept(undefined);
+  },
+};
+
+const verdicts: Readonly<Record<AbuseReport["proof"], readonly [label: string, meaning: string]>> =
+  {
+    author: ["proven", "the reported nara signed this text"],
+    forwarder: [
+      "passed on",
+      "the reported nara was the first to sign it, but may not have written it",
+    ],
+    none: ["unproven", "there is no valid signature, so the reporter may have made it up"],
+    "wrong-name": ["unproven", "the reported name is not registered to the reported key"],
+  };
+
+const formatTime = (atMs: number): string => `${new Date(atMs).toISOString().slice(0, 19)}Z`;
+
+const summarise = (id: string, { atMs, type, proof, reported, reporter }: AbuseReport): string =>
+  [
+    formatTime(atMs),
+    id,
+    type.padEnd(8),
+    verdicts[proof][0].padEnd(9),
+    `${formatName(reported.name)}, reported by ${formatName(reporter.name)}`,
+  ].join("  ");
+
+const formatReport = ({ atMs, type, proof, reported, reporter, text, comment }: AbuseReport) => [
+  `Received:    ${formatTime(atMs)}`,
+  `Reported:    ${formatName(reported.name)} (key ${reported.key})`,
+  `Reporter:    ${formatName(reporter.name)} (key ${reporter.key})`,
+  `Authorship:  ${verdicts[proof].join(": ")}`,
+  ...quote({ letter: "Letter", postcard: "Postcard", profile: "Nickname" }[type], text),
+  ...quote("Reporter's comment", comment),
+];
+
+/** Every line gets a prefix, so that a user's text cannot imitate the fields above it. */
+const quote = (title: string, text: string): string[] =>
+  text === "" ? [] : ["", `${title}:`, ...text.split("\n").map((line) => `> ${line}`)];
+
+/** Terminal control sequences and bidirectional overrides could hide or rewrite the output. */
+const escapeControls = (line: string): string =>
+  line.replace(
+    /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+
+/** `keyOf` is the name with which a key was blocked. */
+const blockSchema = v.object({ atMs: v.number(), keyOf: v.optional(v.string()) });
+type StoredBlock = v.InferOutput<typeof blockSchema> & { readonly target: string };
+
+export const blockCommand: AdminCommand = {
+  operands: ["[TARGET]"],
+  help: "block a name with its key, a key, or a CIDR; without TARGET, list the blocks",
+  async run({ operands: [operand] }, { store, bus, clock, print }) {
+    const table = store.table(tables.blocks);
+    if (operand === undefined) {
+      const blocks = await listBlocks(table);
+      for (const block of blocks)
+        print(`${new Date(block.atMs).toISOString().slice(0, 10)}  ${formatBlock(block)}`);
+      if (blocks.length === 0) print("There are no blocks in the store.");
+      return accept(undefined);
+    }
+    if (classifyBlock(operand) === "address" && isValidPeerName(operand))
+      return refuse(
+        `${operand} can be an address or the name of a nara. Write ${operand}/32 or ${formatName(operand)}`,
+      );
+    const parsed = parseTarget(operand);
+    if (!parsed.ok) return parsed;
+    const [target, atMs] = [parsed.value, msOf(clock.nowNs())];
+    const isName = classifyBlock(target) === "name";
+    const name = withoutNamePrefix(target);
+    const key = isName ? await readProvenKey(store, name) : undefined;
+    const blocks: StoredBlock[] = [{ target, atMs }];
+    if (key !== undefined) blocks.push({ target: key, atMs, keyOf: target });
+    for (const block of blocks) {
+      const result = await table.put(block.target, encodeJson({ atMs, keyOf: block.keyOf }));
+      if (result === "full") return refuse("there are too many blocks; remove some with unblock");
+      if (result !== "stored") return refuse(`the block of ${block.target} could not be stored`);
+      bus.publish(blocksChangedSubject, new Uint8Array());
+      print(`Blocked ${formatBlock(block)}.`);
+    }
+    if (isName && key === undefined)
+      print(
+        (await readLooks(store, name)) === undefined
+          ? "The server does not know this name. Check the spelling."
+          : "No key has proven this name, so only the name is blocked.",
+      );
+    return accept(undefined);
+  },
+};
+
+export const unblockCommand: AdminCommand = {
+  operands: ["TARGET"],
+  help: "remove a block; for a name, also that of its key",
+  async run({ operands: [operand = ""] }, { store, bus, print }) {
+    const parsed = parseTarget(operand);
+    if (!parsed.ok) return parsed;
+    const table = store.table(tables.blocks);
+    const blocks = (await listBlocks(table)).filter(({ target, keyOf }) =>
+      [target, keyOf].includes(parsed.value),
+    );
+    if (blocks.length === 0)
+      return refuse(
+        `${parsed.value} is not in the list that "nara-tab block" prints; also check the --blocklist file`,
+      );
+    for (const block of blocks) {
+      if (!(await table.delete(block.target)))
+        return refuse(`the block of ${block.target} could not be deleted`);
+      bus.publish(blocksChangedSubject, new Uint8Array());
+      print(`Unblocked ${formatBlock(block)}.`);
+    }
+    return accept(undefined);
+  },
+};
+
+/** Normalises names and addresses, so that `unblock` finds them in any notation. */
+export function parseTarget(text: string): Outcome<string> {
+  if (classifyBlock(text) === undefined)
+    return refuse(`${quoted(text)} is not a name, a public key, an IP address or a CIDR`);
+  const [address, bits] = readIpRange(text) ?? [];
+  if (address === undefined) return accept(formatName(withoutNamePrefix(text)));
+  return accept(bits === 8 * address.toByteArray().length ? `${address}` : `${address}/${bits}`);
+}
+
+/** Oldest first, and each name before its key. */
+async function listBlocks(table: Table): Promise<StoredBlock[]> {
+  const blocks: StoredBlock[] = [];
+  for (const target of await table.list(""))
+    blocks.push({ atMs: 0, ...decodeJson(blockSchema, await table.get(target)), target });
+  return blocks.sort((a, b) => a.atMs - b.atMs || Number(!!a.keyOf) - Number(!!b.keyOf));
+}
+
+const formatBlock = ({ target, keyOf }: StoredBlock): string =>
+  keyOf === undefined ? target : `${target} (the key of ${keyOf})`;

@@ -1,0 +1,330 @@
+/**
+ * Notifies all devices of an absent user about new mail (docs/explanation/notifications.md).
+ *
+ * - For each sender and device, one delivery runs at a time. Newer mail replaces its content.
+ * - Only an accepted message starts the hour without further notifications, so a failure suppresses nothing.
+ * - Every attempt is charged to the sender's client IP. Retries are in memory, and a restart drops them.
+ */
+import * as v from "valibot";
+import { generateRequestDetails, generateVAPIDKeys } from "web-push";
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import type { Clock } from "../../nara/base/ports.ts";
+import { parseJsonAs, quietHoursSchema } from "../../nara/base/schemas.ts";
+import {
+  type ApiParams,
+  apiLimits,
+  type PushDevice,
+  pushDeviceSchema,
+} from "../../nara/base/server-api.ts";
+import { sha256Hex } from "../../nara/codec/sha256.ts";
+import { isQuiet } from "../../nara/identity/manners.ts";
+import type { PushPayload } from "../../shared/push.ts";
+import type { ServerContext } from "../base/context.ts";
+import { limits } from "../base/limits.ts";
+import { growthOf } from "../store/capacity.ts";
+import { createKeyQueues } from "../store/key-queues.ts";
+import { decodeJson, encodeJson, type Store, tables, type WriteResult } from "../store/store.ts";
+import { type ApiCaller, type ApiHandlers, currentMonth } from "./handler.ts";
+import type { UnseenMail } from "./mail.ts";
+
+export type PushNotifierDeps = WebPushDeps & Pick<ServerContext, "metrics" | "random" | "warn">;
+
+export interface PushNotifier {
+  readonly handlers: ApiHandlers<"push.update">;
+  /** Resolves when the deliveries that it started have ended, including their retries. Never rejects. */
+  notify(mail: UnseenMail): Promise<void>;
+  stop(): void;
+}
+
+interface PushDelivery {
+  /** A hash of recipient, sender and endpoint. */
+  readonly id: string;
+  readonly endpoint: string;
+  mail: UnseenMail & { readonly arrivedAtMs: number };
+  /** Ends the current wait early. */
+  wake?(): void;
+}
+
+export async function openPushNotifier(deps: PushNotifierDeps): Promise<PushNotifier> {
+  const { clock, store, metrics, random, warn } = deps;
+  const client = await openWebPushClient(deps);
+  const subscriptions = createPushSubscriptions(store, clock);
+  const notified = store.table(tables.notified);
+  const deliveries = new Map<string, PushDelivery>();
+  const nowMs = (): number => msOf(clock.nowNs());
+  let isStopped = false;
+
+  const attempt = async ({ id, endpoint, mail }: PushDelivery): Promise<PushResult> => {
+    const { to, from, notice, arrivedAtMs } = mail;
+    if (!mail.mayRequest(limits.cost.push))
+      return { type: "transient", reason: "the sender's rate limit" };
+    // The device may have unsubscribed since the last attempt.
+    const target = (await subscriptions.list(to.key)).find(
+      (device) => endpointOf(device) === endpoint,
+    );
+    if (target === undefined) return { type: "expired" };
+    const payload = { notice, from, toKey: to.key, language: target.language };
+    const result = await client.push(target, payload, arrivedAtMs);
+    metrics.add("push_attempts", 1, result.type);
+    if (result.type === "accepted") await notified.put(id, new Uint8Array());
+    if (result.type === "gone") await subscriptions.markGone(to.key, endpoint);
+    return result;
+  };
+
+  /** The path of an endpoint is a secret (RFC 8030 §8.3), so only its host is logged. */
+  const logFailure = ({ endpoint }: PushDelivery, reason: string, consequence: string): void => {
+    const host = URL.canParse(endpoint) ? new URL(endpoint).host : "an invalid address";
+    warn("push", `a notification to ${host} failed (${reason}); ${consequence}`);
+  };
+
+  const sleep = (delivery: PushDelivery, delayMs: number) =>
+    new Promise<void>((resolve) => {
+      const cancel = clock.after(delayMs, resolve);
+      delivery.wake = () => resolve(cancel());
+    });
+
+  /** Sends the current mail of a delivery, until that succeeds, fails for good, or is replaced. */
+  const sendWithRetries = async (delivery: PushDelivery): Promise<void> => {
+    const { mail } = delivery;
+    const isCurrent = (): boolean => delivery.mail === mail && !isStopped;
+    for (let retries = 0; isCurrent(); retries++) {
+      const result = await attempt(delivery);
+      if (result.type === "gone") logFailure(delivery, result.reason, "the subscription is gone");
+      if (result.type === "rejected") logFailure(delivery, result.reason, "giving up");
+      if (result.type !== "transient") return;
+      const { reason, retryAtMs = nowMs() } = result;
+      const mayRetry =
+        retries < limits.push.retries &&
+        deliveries.size <= limits.push.retrying &&
+        retryAtMs < mail.arrivedAtMs + limits.push.ttlMs;
+      logFailure(delivery, reason, mayRetry ? "retrying" : "giving up");
+      if (!mayRetry) return;
+      // Newer mail cuts the backoff short, but not the delay that the push service has asked for.
+      const backoffMs = limits.push.firstRetryMs * 2 ** retries * (0.5 + random.fraction() / 2);
+      if (isCurrent()) await sleep(delivery, backoffMs);
+      while (!isStopped && nowMs() < retryAtMs) await sleep(delivery, retryAtMs - nowMs());
+    }
+  };
+
+  const deliver = async (mail: PushDelivery["mail"], endpoint: string): Promise<void> => {
+    const id = sha256Hex(JSON.stringify([mail.to.key, mail.from.key, endpoint]));
+    const running = deliveries.get(id);
+    if (running !== undefined) {
+      running.mail = mail;
+      return running.wake?.();
+    }
+    const delivery: PushDelivery = { id, endpoint, mail };
+    deliveries.set(id, delivery);
+    let handled: UnseenMail | undefined;
+    while (delivery.mail !== handled && (await notified.get(id)) === undefined) {
+      handled = delivery.mail;
+      await sendWithRetries(delivery);
+    }
+    deliveries.delete(id);
+  };
+
+  return {
+    handlers: {
+      async "push.update"(changes, caller) {
+        const result = await subscriptions.update(caller, changes);
+        if (result === "failed" || result === "exists") return refuse("unavailable");
+        const errors = { stored: undefined, gone: "gone", full: "quota" } as const;
+        return accept({ serverKey: client.publicKey, error: errors[result] });
+      },
+    },
+    async notify({ legacyPush, ...unseen }) {
+      const mail = { ...unseen, arrivedAtMs: nowMs() };
+      if (legacyPush !== undefined) await subscriptions.migrate(mail.to.key, legacyPush);
+      const targets = await subscriptions.list(mail.to.key);
+      await Promise.all(targets.map((target) => deliver(mail, endpointOf(target))));
+    },
+    stop() {
+      isStopped = true;
+      for (const delivery of deliveries.values()) delivery.wake?.();
+    },
+  };
+}
+
+const entrySchema = v.object({
+  quietHours: quietHoursSchema,
+  devices: v.array(v.object({ ...pushDeviceSchema.entries, isGone: v.boolean() })),
+});
+const targetSchema = v.object({ ...pushDeviceSchema.entries, quietHours: quietHoursSchema });
+/** A device with its user's quiet hours. Version 0.2 stored one of these in the mailbox. */
+export type PushTarget = v.InferOutput<typeof targetSchema>;
+
+export const endpointOf = ({ subscription }: PushDevice): string => subscription.endpoint;
+
+/**
+ * Stores the push subscriptions of each user in one entry, least recently used first. A subscription that
+ * is gone stays as a tombstone until its device replaces it, because browsers keep offering the dead one.
+ */
+export function createPushSubscriptions(store: Store, clock: Pick<Clock, "nowNs">) {
+  const table = store.table(tables.pushSubscriptions);
+  /** A mutex for each user at this server. Compare-and-swap guards against other servers. */
+  const { inOrder } = createKeyQueues();
+
+  const update = async (
+    { key, quota }: ApiCaller,
+    { subscribe, unsubscribe, quietHours }: ApiParams<"push.update">,
+  ): Promise<WriteResult | "gone"> => {
+    const stored = await table.get(key);
+    const before = decodeJson(entrySchema, stored) ?? { quietHours: null, devices: [] };
+    const remaining = before.devices.filter((device) => !unsubscribe.includes(endpointOf(device)));
+    const renewed = remaining.find(
+      (device) => subscribe && endpointOf(device) === endpointOf(subscribe),
+    );
+    const isGone = renewed?.isGone ?? false;
+    const devices = remaining
+      .filter((device) => device !== renewed)
+      .concat(subscribe ? { ...subscribe, isGone } : [])
+      .slice(-apiLimits.pushDevices);
+    if (devices.length === 0) return !stored || (await table.delete(key)) ? "stored" : "failed";
+    const value = encodeJson({
+      devices,
+      quietHours: quietHours === undefined ? before.quietHours : quietHours,
+      month: currentMonth(clock),
+    });
+    if (stored === undefined || Buffer.compare(stored, value) !== 0) {
+      const write = () => (stored ? table.replace(key, stored, value) : table.create(key, value));
+      const result = await quota.write("pushSubscriptions", growthOf(stored, value), write);
+      if (result !== "stored") return result;
+    }
+    return isGone ? "gone" : "stored";
+  };
+
+  return {
+    update: (caller: ApiCaller, changes: ApiParams<"push.update">) =>
+      inOrder(caller.key, () => update(caller, changes)),
+
+    /** The subscriptions that are not gone. */
+    async list(key: string): Promise<PushTarget[]> {
+      const { devices = [], quietHours = null } =
+        decodeJson(entrySchema, await table.get(key)) ?? {};
+      return devices.flatMap(({ isGone, ...device }) => (isGone ? [] : { ...device, quietHours }));
+    },
+
+    /** If the write fails, the next notification finds the subscription gone again. */
+    markGone: (key: string, endpoint: string) =>
+      inOrder(key, async () => {
+        const stored = await table.get(key);
+        const entry = decodeJson(entrySchema, stored);
+        const device = entry?.devices.find((candidate) => endpointOf(candidate) === endpoint);
+        if (stored === undefined || device === undefined) return;
+        device.isGone = true;
+        await table.replace(key, stored, encodeJson(entry));
+      }),
+
+    /** Takes over a subscription of version 0.2, unless the user has an entry. These are finite, so no quota applies. */
+    async migrate(key: string, legacyJson: string): Promise<void> {
+      const legacy = parseJsonAs(targetSchema, legacyJson);
+      if (legacy === undefined) return;
+      const { quietHours, ...device } = legacy;
+      await table.create(key, encodeJson({ quietHours, devices: [{ ...device, isGone: false }] }));
+    },
+  };
+}
+
+export interface PushResponse {
+  readonly status: number;
+  readonly retryAfter?: string | undefined;
+}
+
+/** The port for requests to push services. It never rejects, and a reason contains no part of the request. */
+export type PushEgress = (
+  request: ReturnType<typeof generateRequestDetails>,
+) => Promise<Outcome<PushResponse, { readonly reason: string; readonly isTransient: boolean }>>;
+
+export interface WebPushDeps {
+  readonly clock: Clock;
+  readonly store: Store;
+  readonly send: PushEgress;
+  readonly publicUrl: readonly string[];
+}
+
+/** Times are Unix milliseconds. */
+export type PushResult =
+  | { readonly type: "accepted" | "expired" }
+  | { readonly type: "gone" | "rejected"; readonly reason: string }
+  | {
+      readonly type: "transient";
+      readonly reason: string;
+      readonly retryAtMs?: number | undefined;
+    };
+
+const keysSchema = v.object({ publicKey: v.string(), privateKey: v.string() });
+/** Push services require a contact (RFC 8292 §2.1), also from a server without a public URL. */
+const noContact = "mailto:nobody@example.com";
+const dayMinutes = 24 * 60;
+
+/** Sends one Web Push message (RFC 8030), encrypted (RFC 8291) and signed (RFC 8292), and interprets the response. */
+export async function openWebPushClient({ clock, store, send, publicUrl }: WebPushDeps) {
+  const subject = publicUrl.find((url) => url.startsWith("https:")) ?? noContact;
+  const vapidDetails = { subject, ...(await loadVapidKeys(store)) };
+
+  /** @param createdAtMs when the mail arrived. The TTL counts from then, also for a retry */
+  const push = async (
+    target: PushTarget,
+    payload: PushPayload,
+    createdAtMs: number,
+  ): Promise<PushResult> => {
+    // For Google's former service, the library would write a warning into the log.
+    if (endpointOf(target).includes("android.googleapis.com/gcm/"))
+      return { type: "gone", reason: "a discontinued service" };
+    let request: Parameters<PushEgress>[0];
+    try {
+      const TTL = Math.ceil(
+        (createdAtMs + ttlMsOf(target, createdAtMs) - msOf(clock.nowNs())) / 1000,
+      );
+      if (TTL <= 0) return { type: "expired" };
+      const options = { vapidDetails, TTL, urgency: "high" } as const;
+      request = generateRequestDetails(target.subscription, JSON.stringify(payload), options);
+    } catch {
+      return { type: "gone", reason: "an invalid endpoint, key or time zone" };
+    }
+    const response = await send(request);
+    if (response.ok) return interpret(response.value, msOf(clock.nowNs()));
+    const { reason, isTransient } = response.refusal;
+    return { type: isTransient ? "transient" : "rejected", reason };
+  };
+  return { publicKey: vapidDetails.publicKey, push };
+}
+
+function interpret({ status, retryAfter = "" }: PushResponse, nowMs: number): PushResult {
+  const reason = `status ${status}`;
+  if (status >= 200 && status < 300) return { type: "accepted" };
+  if (status === 404 || status === 410) return { type: "gone", reason };
+  if (status !== 408 && status !== 429 && status < 500) return { type: "rejected", reason };
+  // The header is a number of seconds or a date (RFC 9110 §10.2.3).
+  const atMs = /^\d+$/.test(retryAfter)
+    ? nowMs + 1000 * Number(retryAfter)
+    : Date.parse(retryAfter);
+  return { type: "transient", reason, retryAtMs: Number.isNaN(atMs) ? undefined : atMs };
+}
+
+/**
+ * The TTL ends when the quiet hours begin, so that a phone that is off now is not woken during them.
+ *
+ * @throws if the time zone is unknown
+ */
+function ttlMsOf({ quietHours, timeZone }: PushTarget, atMs: number): number {
+  if (quietHours === null || quietHours.fromMinute === quietHours.toMinute)
+    return limits.push.ttlMs;
+  const time = new Date(atMs).toLocaleTimeString("en-GB", { timeZone, hourCycle: "h23" });
+  const [hours = 0, minutes = 0] = time.split(":").map(Number);
+  const minute = hours * 60 + minutes;
+  if (isQuiet({ quietHours }, minute)) return 0;
+  return ((quietHours.fromMinute - minute + dayMinutes) % dayMinutes) * 60_000;
+}
+
+/** The first start creates them. With new keys, each page subscribes again at its next visit. */
+async function loadVapidKeys(store: Store): Promise<v.InferOutput<typeof keysSchema>> {
+  const table = store.table(tables.pushKeys);
+  const keys = generateVAPIDKeys();
+  // If several servers start together, the first write wins.
+  await table.create("vapid", encodeJson(keys));
+  const stored = decodeJson(keysSchema, await table.get("vapid"));
+  if (stored === undefined) await table.put("vapid", encodeJson(keys));
+  return stored ?? keys;
+}

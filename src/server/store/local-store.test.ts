@@ -1,0 +1,8 @@
+import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createMemoryStore } from "./local-store.ts";
+import { storeAcceptance } from "./store-acceptance.ts";
+
+storeAcceptance("memory", async () => {
+  const clock = createVirtualClock();
+  return { store: createMemoryStore(clock), pass: clock.advance };
+});

@@ -1,0 +1,54 @@
+import { createCanvas, loadImage } from "@napi-rs/canvas";
+import { expect, test } from "vitest";
+import { type Card, cardPixels, loadCardDrawing } from "./cards.ts";
+
+const card = {
+  looks: {
+    name: "alice",
+    id: "",
+    aura: { primary: "#2FB5A0", secondary: "#0E6E8C" },
+    personality: { agreeableness: 50, sociability: 50, chill: 50 },
+  },
+  isAsleep: false,
+  title: "alice",
+  caption: "quiet",
+} satisfies Card;
+
+const { width, height } = cardPixels;
+
+async function pixelsOf(png: Uint8Array) {
+  const image = await loadImage(png);
+  expect([image.width, image.height]).toEqual([width, height]);
+  const context = createCanvas(width, height).getContext("2d");
+  context.drawImage(image, 0, 0);
+  return (x: number, y: number) => [...context.getImageData(x, y, 1, 1).data];
+}
+
+test("the creature has the colour of its aura, and the corners are transparent", async () => {
+  const draw = await loadCardDrawing();
+  const pixelAt = await pixelsOf(await draw(card));
+  const [red = 0, green = 0, blue = 0] = pixelAt(width / 2, 280);
+  expect(green).toBeGreaterThan(red + 40);
+  expect(blue).toBeGreaterThan(red + 40);
+  expect(pixelAt(0, 0)).toEqual([0, 0, 0, 0]);
+});
+
+test("a nara can publish any looks, and is drawn all the same", async () => {
+  const draw = await loadCardDrawing();
+  const aura = { primary: "url(https://nara.example)", secondary: "" };
+  const personality = { agreeableness: 1e308, sociability: -5, chill: Number.NaN };
+  await pixelsOf(await draw({ ...card, looks: { ...card.looks, aura, personality } }));
+});
+
+test("names of any length and script are drawn, without letters that the font lacks", async () => {
+  const draw = await loadCardDrawing();
+  const withoutTitle = Buffer.from(await draw({ ...card, title: "" }));
+  expect(withoutTitle.equals(await draw({ ...card, title: "名前" }))).toBe(true);
+  for (const title of ["río-7", "имя", "x".repeat(63), "W".repeat(63)]) {
+    const picture = await draw({ ...card, title });
+    expect(withoutTitle.equals(picture)).toBe(false);
+    const pixelAt = await pixelsOf(picture);
+    const ground = pixelAt(20, 370);
+    expect(pixelAt(width - 20, 370)).toEqual(ground);
+  }
+});

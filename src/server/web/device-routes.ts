@@ -1,0 +1,127 @@
+/** The routes through which a new device gets its soul: recovery and the rendezvous. */
+import { type Context, Hono } from "hono";
+import { getCookie, setCookie } from "hono/cookie";
+import type { Clock } from "../../nara/base/ports.ts";
+import { sha256Hex } from "../../nara/codec/sha256.ts";
+import { fromUtf8 } from "../../nara/codec/utf8.ts";
+import { recoveryCookiePath } from "../../shared/addresses.ts";
+import { erasedMarker } from "../../shared/erasure.ts";
+import { isErasedEntry, readWrappedSoul } from "../api/sync.ts";
+import { limits } from "../base/limits.ts";
+import { type Store, tables } from "../store/store.ts";
+import { scriptsOnly, type WebRoutes } from "./web-routes.ts";
+
+const cookieName = "nara-recovery";
+const cookieRoute = "/recovery/cookie/:port";
+const cookieLifetimeS = 365 * 86_400;
+const keyPattern = /^[0-9a-f]{64}$/;
+
+/**
+ * Returns wrapped souls to devices that have no soul yet, and manages the recovery cookie
+ * (docs/explanation/devices.md). Its key passes through these handlers, and is never stored or logged.
+ *
+ * | request | response |
+ * |---|---|
+ * | `GET /recovery/souls/ID` | the wrapped soul; 410 if there is none |
+ * | `PUT /recovery/cookie/PORT` | 204, and sets or renews the cookie with the key in the body |
+ * | `POST /recovery/cookie/PORT` | the key and its wrapped soul as JSON; 204 without a cookie, 410 without a soul |
+ * | `DELETE /recovery/cookie/PORT` | 204, and deletes the cookie |
+ *
+ * The body of a 410 is `erased` if the nara has been erased.
+ *
+ * Cookies are not isolated by port (RFC 6265 §8.5), so the path contains the port of the page. Reading
+ * uses POST because browsers then always send `Origin`, which request-rules.ts checks against CSRF.
+ */
+export function createRecoveryRoutes(store: Store): WebRoutes {
+  const routes: WebRoutes = new Hono();
+  const gone = async ({ body }: Context, id: string): Promise<Response> =>
+    body((await isErasedEntry(store, id)) ? erasedMarker : "", 410);
+  routes.use("/recovery/*", scriptsOnly);
+  routes.get("/recovery/souls/:id{[0-9a-f]{64}}", async (context) => {
+    const { req, env, body } = context;
+    if (!env.source.mayRequest(limits.cost.lookUp)) return body(null, 429);
+    const wrappedSoul = await readWrappedSoul(store, req.param("id"));
+    return wrappedSoul === undefined ? gone(context, req.param("id")) : body(wrappedSoul);
+  });
+
+  routes.use(cookieRoute, async (context, next) =>
+    isFromOwnPage(context) ? next() : context.body(null, 403),
+  );
+  routes.put(cookieRoute, (context) => {
+    const key = fromUtf8(context.env.body);
+    return keyPattern.test(key)
+      ? writeCookie(context, key, cookieLifetimeS)
+      : context.body(null, 400);
+  });
+  routes.delete(cookieRoute, (context) => writeCookie(context, "", 0));
+  return routes.post(cookieRoute, async (context) => {
+    const key = getCookie(context, cookieName);
+    if (key === undefined || !keyPattern.test(key)) return context.body(null, 204);
+    if (!context.env.source.mayRequest(limits.cost.lookUp)) return context.body(null, 429);
+    const wrappedSoul = await readWrappedSoul(store, sha256Hex(key));
+    return wrappedSoul === undefined
+      ? gone(context, sha256Hex(key))
+      : context.json({ key, wrappedSoul });
+  });
+}
+
+/** Stricter than the request rules, which also admit `--origin` pages and clients without an origin. */
+function isFromOwnPage({ req }: Context): boolean {
+  const { origin, "sec-fetch-site": site = "same-origin" } = req.header();
+  if (origin === undefined || !URL.canParse(origin) || site !== "same-origin") return false;
+  return req.path === `/${recoveryCookiePath(new URL(origin))}`;
+}
+
+function writeCookie(context: Context, key: string, maxAge: number): Response {
+  // The page's origin has the right scheme even behind a proxy that terminates TLS.
+  const secure = context.req.header("origin")?.startsWith("https:") === true;
+  setCookie(context, cookieName, key, {
+    path: context.req.path,
+    httpOnly: true,
+    sameSite: "Strict",
+    secure,
+    maxAge,
+  });
+  return context.body(null, 204);
+}
+
+export interface RendezvousDeps {
+  readonly clock: Pick<Clock, "after">;
+  readonly store: Store;
+}
+
+const path = "/rendezvous/:id{[0-9a-f]{64}}";
+const statusOfWrite = { stored: 201, exists: 409, full: 503, failed: 503 } as const;
+
+/**
+ * The rendezvous for linking devices: one device uploads its wrapped soul, and the other one downloads it
+ * (docs/explanation/devices.md). The id is the hash of a link code that the server never learns.
+ *
+ * | request | response |
+ * |---|---|
+ * | `PUT /rendezvous/ID` | 201; 409 if the id is taken, 413 if the body is too large, 429 or 503 without capacity |
+ * | `GET /rendezvous/ID` | 200 and the body, which is then deleted; 204 if there is none yet |
+ */
+export function createRendezvous({ clock, store }: RendezvousDeps): WebRoutes {
+  const { keptMs, maxEntries } = tables.rendezvous;
+  const table = store.table(tables.rendezvous);
+  const routes: WebRoutes = new Hono();
+  routes.use(path, scriptsOnly);
+  routes.put(path, async ({ req, env, body }) => {
+    if (env.body.length === 0) return body(null, 411);
+    const release =
+      env.source.mayRequest(limits.cost.file) && env.source.takePlace("rendezvous", maxEntries);
+    if (!release) return body(null, 429);
+    const written = await table.create(req.param("id"), env.body);
+    if (written === "stored") clock.after(keptMs, release);
+    else release();
+    return body(null, statusOfWrite[written]);
+  });
+  return routes.all(path, async ({ req, body }) => {
+    if (req.method !== "GET") return body(null, 405);
+    const wrappedSoul = await table.get(req.param("id"));
+    // Only the request that deletes the entry receives it.
+    if (wrappedSoul === undefined || !(await table.delete(req.param("id")))) return body(null, 204);
+    return body(new Uint8Array(wrappedSoul));
+  });
+}
