@@ -15,7 +15,7 @@ import {
   type SyncEvent,
   signSyncEvent,
 } from "../src/nara/events/sync-event.ts";
-import { type MemoryMode, memoryProfile } from "../src/nara/identity/memory-mode.ts";
+import { type MemoryMode, memoryProfile } from "../src/nara/identity/host.ts";
 import { residentEndpoints } from "../src/nara/mesh/endpoints/resident-endpoints.ts";
 import type { Nara } from "../src/nara/nara.ts";
 import {

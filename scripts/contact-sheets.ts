@@ -9,7 +9,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createCanvas, loadImage } from "@napi-rs/canvas";
 import { auraOf } from "../src/nara/identity/aura.ts";
-import { personalityOf } from "../src/nara/identity/personality.ts";
+import { personalityOf } from "../src/nara/identity/identity.ts";
 import { bindSoul, formatSoul } from "../src/nara/identity/soul.ts";
 import { trendEmojis } from "../src/nara/neighbours/trend.ts";
 import { type CreatureLooks, creatureSvg } from "../src/shared/creature/drawing.ts";

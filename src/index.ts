@@ -3,11 +3,9 @@ import { createSystemClock } from "./adapters/clock.ts";
 import { chooseCrypto } from "./adapters/crypto/web-crypto.ts";
 import { createSystemRandom } from "./adapters/random.ts";
 import { connectToServer, socketUrl } from "./adapters/server-connection.ts";
-import type { DeviceStore } from "./nara/base/device-store.ts";
 import { accept } from "./nara/base/outcome.ts";
-import type { Cancel, Log } from "./nara/base/ports.ts";
-import { identityOf } from "./nara/identity/given-identity.ts";
-import { mintIdentity } from "./nara/identity/identity.ts";
+import type { Cancel, DeviceStore, Log } from "./nara/base/ports.ts";
+import { identityOf, mintIdentity } from "./nara/identity/identity.ts";
 import { createNara as createAnyNara, type Nara } from "./nara/nara.ts";
 import type { Service } from "./nara/runtime/service.ts";
 import {

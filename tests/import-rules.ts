@@ -40,15 +40,24 @@ const workerFilesForPages = [
 /** Rules that the nara and the page must apply in the same way. They import nothing but types and texts. */
 const naraFilesForPages = [
   "src/nara/codec/written-text.ts",
-  "src/nara/base/trend-founder.ts",
   "src/nara/events/quips.ts",
-  "src/nara/identity/characters.ts",
   // Only for the village embed, because it contains the word lists.
   "src/nara/identity/names.ts",
   "src/nara/view/view-parts.ts",
+  "src/nara/identity/looks.ts",
   "src/nara/services/friends/limits.ts",
   "src/nara/services/dreams/places.ts",
 ];
+
+/** Retry, token bucket, bounded cache and mutex. Every layer may import them. */
+const isGeneralHelper = (target: string): boolean =>
+  isOneOf(
+    target,
+    "src/nara/base/retry.ts",
+    "src/nara/base/token-bucket.ts",
+    "src/nara/base/bounded-map.ts",
+    "p-limit",
+  );
 
 const isNaraForPages = (target: string, typeOnly: boolean): boolean =>
   naraFilesForPages.includes(target) || (typeOnly && target.startsWith("src/nara/"));
@@ -244,7 +253,9 @@ export function violations(file: string, source: string): readonly Violation[] {
     if (folderRule !== undefined) {
       return [{ file, imported: target, rule: folderRule }];
     }
-    return layer.mayImport(target, typeOnly) ? [] : [{ file, imported: target, rule: layer.rule }];
+    return isGeneralHelper(target) || layer.mayImport(target, typeOnly)
+      ? []
+      : [{ file, imported: target, rule: layer.rule }];
   });
 }
 

@@ -12,9 +12,8 @@
  */
 import { maxBatchBytes } from "../../src/nara/base/limits.ts";
 import type { MeshHandler, MeshResponse } from "../../src/nara/base/mesh-transport.ts";
-import { pick } from "../../src/nara/base/pick.ts";
 import type { Cancel } from "../../src/nara/base/ports.ts";
-import { shuffled } from "../../src/nara/base/shuffled.ts";
+import { pick, shuffled } from "../../src/nara/base/random.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { isEvidence } from "../../src/nara/events/social.ts";
 import { encodeSyncEvent, newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";

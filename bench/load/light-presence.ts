@@ -12,7 +12,7 @@ import {
   type SyncEvent,
 } from "../../src/nara/events/sync-event.ts";
 import { auraOf } from "../../src/nara/identity/aura.ts";
-import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
+import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { newspaperIntervalS } from "../../src/nara/neighbours/buzz.ts";
 import { lifeRecordOf } from "../../src/nara/neighbours/life-record.ts";
 import { type NaraStatus, zeroStatus } from "../../src/nara/neighbours/status.ts";

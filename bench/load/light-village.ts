@@ -6,7 +6,7 @@ import type { MeshHint } from "../../src/nara/base/mesh-transport.ts";
 import type { PlazaFrame } from "../../src/nara/base/ports.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
-import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
+import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
 import { alreadyChecked } from "../../src/nara/ledger/ledger-types.ts";
 import { howdyTopic, namesInHowdy } from "../../src/nara/services/presence/howdy.ts";

@@ -3,7 +3,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNodeCrypto } from "../../src/adapters/crypto/server-crypto.ts";
 import { createSystemRandom } from "../../src/adapters/random.ts";
-import { errorMessage } from "../../src/nara/base/error-message.ts";
+import { errorMessage } from "../../src/nara/base/outcome.ts";
 import { type Identity, mintIdentity } from "../../src/nara/identity/identity.ts";
 import { startCorrespondence } from "./correspondence.ts";
 import { type Crowd, createFigures } from "./figures.ts";

@@ -1,7 +1,6 @@
 /** Reads the command line of the load test. */
 import { parseArgs } from "node:util";
-import { errorMessage } from "../../src/nara/base/error-message.ts";
-import { accept, type Outcome, refuse } from "../../src/nara/base/outcome.ts";
+import { accept, errorMessage, type Outcome, refuse } from "../../src/nara/base/outcome.ts";
 
 export interface LoadOptions {
   readonly visitors: number;

@@ -1,5 +1,4 @@
 /** Connects a nara to a server: to its relay, and to its plaza or another one. */
-
 import type { MeshTransport } from "../nara/base/mesh-transport.ts";
 import type {
   Cancel,
@@ -10,9 +9,9 @@ import type {
   PlazaLink,
   Ports,
 } from "../nara/base/ports.ts";
+import { waitAtMost } from "../nara/base/retry.ts";
 import type { ServerApi } from "../nara/base/server-api.ts";
 import type { CurrentTexts } from "../nara/base/texts.ts";
-import { waitAtMost } from "../nara/base/wait-at-most.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import { firstVillage } from "../tunnel/handshake.ts";

@@ -1,10 +1,9 @@
 /** Creates the services of a nara, and connects them with each other. */
 import type { KeyPair, Ports } from "./base/ports.ts";
 import { encodeBase64 } from "./codec/base64.ts";
-import type { HostInfo } from "./identity/host.ts";
+import type { HostInfo, MemoryProfile } from "./identity/host.ts";
 import type { Identity } from "./identity/identity.ts";
 import type { Manners } from "./identity/manners.ts";
-import type { MemoryProfile } from "./identity/memory-mode.ts";
 import { createTextCipher } from "./identity/seal.ts";
 import type { Transport } from "./mesh/transport-mode.ts";
 import { trendNote } from "./neighbours/trend.ts";

@@ -5,7 +5,7 @@ import { msOf, secondsOf } from "./base/nanoseconds.ts";
 import { english } from "./base/texts.ts";
 import { fromUtf8 } from "./codec/utf8.ts";
 import { newSyncEvent } from "./events/sync-event.ts";
-import { memoryProfile } from "./identity/memory-mode.ts";
+import { memoryProfile } from "./identity/host.ts";
 import type { Nara } from "./nara.ts";
 import { addEvent } from "./testing/add-event.ts";
 import { createSimulatedCrypto } from "./testing/simulated-crypto.ts";

@@ -7,16 +7,14 @@
  * nara.start();
  */
 
-import type { DeviceStore } from "./base/device-store.ts";
 import { type Outcome, refuse } from "./base/outcome.ts";
-import type { Cancel, Ports } from "./base/ports.ts";
+import type { Cancel, DeviceStore, Ports } from "./base/ports.ts";
 import { alwaysEnglish, type CurrentTexts } from "./base/texts.ts";
 import { encodeBase64 } from "./codec/base64.ts";
 import { withKnownId } from "./events/sync-event.ts";
-import { type HostInfo, unknownHost } from "./identity/host.ts";
+import { type HostInfo, type MemoryProfile, memoryProfile, unknownHost } from "./identity/host.ts";
 import type { Identity } from "./identity/identity.ts";
 import { type Manners, openManners } from "./identity/manners.ts";
-import { type MemoryProfile, memoryProfile } from "./identity/memory-mode.ts";
 import { createVault } from "./identity/seal.ts";
 import { trimInSteps } from "./ledger/ledger.ts";
 import type { CreateEndpoint } from "./mesh/endpoints/endpoint.ts";

@@ -18,7 +18,6 @@
  * `protocol` identifies the build. Pages and hosts of different builds exchange only `hello` and `welcome`,
  * so `protocol` and `loadedAtMs` must keep their meaning in all builds (docs/explanation/updates.md).
  */
-
 import type { Language } from "../locales/languages.ts";
 import type { Outcome } from "../nara/base/outcome.ts";
 import type { EarlierLife } from "../nara/services/presence/own-state.ts";
@@ -32,10 +31,10 @@ import type { StorageState } from "./storage/storage.ts";
 export { compareHands, handIcons, hands } from "../nara/base/hands.ts";
 export { minAbsenceMs } from "../nara/base/limits.ts";
 export { maxGuides } from "../nara/base/mesh-transport.ts";
-export { founderOf, trendNameOf } from "../nara/base/trend-founder.ts";
+export { nicknameLimit } from "../nara/codec/written-text.ts";
 export { jokeKeyOfIndex, stamps } from "../nara/events/social-reasons.ts";
-export { maxMemoryEvents, minMemoryEvents } from "../nara/identity/memory-bounds.ts";
-export { nicknameLimit } from "../nara/identity/nickname.ts";
+export { maxMemoryEvents, minMemoryEvents } from "../nara/identity/host.ts";
+export { founderOf, trendNameOf } from "../nara/identity/looks.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";
 export {
   maxWaitForFirstReportMs,

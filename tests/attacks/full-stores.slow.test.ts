@@ -15,8 +15,7 @@ import {
   type SyncEvent,
   signSyncEvent,
 } from "../../src/nara/events/sync-event.ts";
-import { minMemoryEvents } from "../../src/nara/identity/memory-bounds.ts";
-import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
+import { memoryProfile, minMemoryEvents } from "../../src/nara/identity/host.ts";
 import { maxLargeEvents } from "../../src/nara/ledger/untrusted-limits.ts";
 import { maxLives } from "../../src/nara/life/lives.ts";
 import { zeroStatus } from "../../src/nara/neighbours/status.ts";

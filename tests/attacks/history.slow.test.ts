@@ -13,7 +13,7 @@ import {
   newSyncEvent,
   type SyncEvent,
 } from "../../src/nara/events/sync-event.ts";
-import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
+import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { maxLives } from "../../src/nara/life/lives.ts";
 import { meshUrl } from "../../src/nara/mesh/protocol.ts";
 import type { Nara } from "../../src/nara/nara.ts";

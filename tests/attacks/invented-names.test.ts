@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
-import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
+import { memoryProfile } from "../../src/nara/identity/host.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { trustedReceiverCount } from "../../src/nara/services/gossip/gossip.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";

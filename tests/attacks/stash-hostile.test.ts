@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { trustTiers } from "../../src/nara/base/tiers.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
-import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
+import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { createVault } from "../../src/nara/identity/seal.ts";
 import { createKeeper } from "../../src/nara/services/stash/keeper.ts";
 import {

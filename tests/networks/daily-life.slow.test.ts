@@ -1,14 +1,12 @@
 /** What residents do while visitors are online (docs/explanation/residents.md). */
-
 import { expect, test } from "vitest";
 import * as englishLines from "../../src/locales/en/resident-lines.ts";
 import * as spanishLines from "../../src/locales/es/resident-lines.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { accept } from "../../src/nara/base/outcome.ts";
 import { topicsByCharacter } from "../../src/nara/events/social.ts";
-import { characters } from "../../src/nara/identity/characters.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
-import type { Personality } from "../../src/nara/identity/looks.ts";
+import { characters, type Personality } from "../../src/nara/identity/looks.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { askWithJokes } from "../../src/ui/features/under-the-hood/event-list-state.ts";

@@ -1,10 +1,10 @@
 /** Erasure under virtual time (docs/explanation/erasure.md). tests/server/erasure.test.ts uses real servers. */
 import { expect, test } from "vitest";
 import { accept, refuse } from "../../src/nara/base/outcome.ts";
-import { trendNameOf } from "../../src/nara/base/trend-founder.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { trendNameOf } from "../../src/nara/identity/looks.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { limits } from "../../src/server/base/limits.ts";
 import { createMemoryBus } from "../../src/server/cluster/bus.ts";

@@ -1,7 +1,7 @@
 /** A simulation of everything that can go wrong with letters and sync (docs/explanation/sync.md). */
 import { expect, test } from "vitest";
-import type { DeviceStore } from "../../src/nara/base/device-store.ts";
 import { refuse } from "../../src/nara/base/outcome.ts";
+import type { DeviceStore } from "../../src/nara/base/ports.ts";
 import type { ServerApi } from "../../src/nara/base/server-api.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";

@@ -1,6 +1,6 @@
 /** The copy of the note on the device (docs/explanation/stash.md). */
 import { expect, test } from "vitest";
-import type { DeviceStore } from "../../src/nara/base/device-store.ts";
+import type { DeviceStore } from "../../src/nara/base/ports.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";

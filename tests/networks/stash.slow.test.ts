@@ -1,7 +1,7 @@
 /** Notes that naras keep for each other. */
 import { assert, expect, test } from "vitest";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
-import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
+import { memoryProfile } from "../../src/nara/identity/host.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { refreshTopic, stashRequest } from "../../src/nara/services/stash/messages.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";

@@ -6,7 +6,7 @@ import { generateName } from "../../src/nara/identity/names.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { service } from "../../src/nara/runtime/service.ts";
 import { type NaraViewDelta, withDelta } from "../../src/nara/view/view-parts.ts";
-import type { StrangerPolicy } from "../../src/shared/stranger-policy.ts";
+import type { StrangerPolicy } from "../../src/shared/server-contract.ts";
 import { filterDelta, filterResult, filterView } from "../../src/worker/host/stranger-filter.ts";
 import { identifyStrangers } from "../../src/worker/hosted-nara/strangers.ts";
 import { browserHost as host } from "../support/lively-village.ts";

@@ -2,8 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { DeviceStore } from "../../src/nara/base/device-store.ts";
 import { refuse } from "../../src/nara/base/outcome.ts";
+import type { DeviceStore } from "../../src/nara/base/ports.ts";
 import type { ApiError, ServerApi } from "../../src/nara/base/server-api.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import type { Nara } from "../../src/nara/nara.ts";

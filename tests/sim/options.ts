@@ -1,5 +1,5 @@
 /** The command-line options of `npm run sim`. */
-import { minMemoryEvents } from "../../src/nara/identity/memory-bounds.ts";
+import { minMemoryEvents } from "../../src/nara/identity/host.ts";
 import type { Scenario, ScenarioSize } from "./scenario.ts";
 
 export interface SimulationOptions {

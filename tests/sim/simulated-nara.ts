@@ -6,8 +6,8 @@
 import { noMesh } from "../../src/adapters/no-mesh.ts";
 import type { Guide } from "../../src/nara/base/mesh-transport.ts";
 import type { Clock, Crypto, LogLine, Plaza } from "../../src/nara/base/ports.ts";
+import type { MemoryProfile } from "../../src/nara/identity/host.ts";
 import type { Identity } from "../../src/nara/identity/identity.ts";
-import type { MemoryProfile } from "../../src/nara/identity/memory-mode.ts";
 import { residentEndpoints } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara, type Nara } from "../../src/nara/nara.ts";
 import type { CheckpointSchedule } from "../../src/nara/services/checkpoints/checkpoints.ts";

@@ -6,8 +6,8 @@
 import type { Guide } from "../../src/nara/base/mesh-transport.ts";
 import type { Crypto, Plaza } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
+import { type MemoryMode, memoryProfile } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
-import { type MemoryMode, memoryProfile } from "../../src/nara/identity/memory-mode.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import type { CheckpointSchedule } from "../../src/nara/services/checkpoints/checkpoints.ts";
 import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";

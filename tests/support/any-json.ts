@@ -5,7 +5,7 @@
 
 import { accept, type Outcome, refuse } from "../../src/nara/base/outcome.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
-import { goFloat, goMap, goString } from "../../src/nara/codec/go-json.ts";
+import { goFloat, goMap, goString } from "../../src/nara/codec/go-format.ts";
 import {
   type JsonLimits,
   type JsonReader,

@@ -1,12 +1,16 @@
 /** A simulated server with its API, and users who open and close their pages. */
-import type { DeviceStore } from "../../src/nara/base/device-store.ts";
+
 import type { Outcome } from "../../src/nara/base/outcome.ts";
+import type { DeviceStore } from "../../src/nara/base/ports.ts";
 import type { ServerApi } from "../../src/nara/base/server-api.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
-import type { MemoryConnection, MemoryServerOptions } from "./memory-server.ts";
-import { createMemoryServer } from "./memory-server.ts";
+import {
+  createMemoryServer,
+  type MemoryConnection,
+  type MemoryServerOptions,
+} from "./memory-server.ts";
 import { createNetwork, type Network, realCrypto, seedOf } from "./network.ts";
 
 /** With `server: undefined`, the nara has no server and its name is not claimed. */

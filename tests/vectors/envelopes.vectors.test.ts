@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { maxFutureNs } from "../../src/nara/base/limits.ts";
 import type { Outcome } from "../../src/nara/base/outcome.ts";
 import type { SignatureClaim } from "../../src/nara/base/ports.ts";
-import { goString } from "../../src/nara/codec/go-json.ts";
+import { goString } from "../../src/nara/codec/go-format.ts";
 import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
 import {
   ledgerRequest,

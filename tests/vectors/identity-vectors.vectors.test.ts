@@ -2,8 +2,8 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
 import { expect } from "vitest";
-import { goFixed } from "../../src/nara/codec/go-fixed.ts";
-import { reencodeRfc3339 } from "../../src/nara/codec/rfc3339.ts";
+import { goFixed } from "../../src/nara/codec/go-format.ts";
+import { reencodeRfc3339 } from "../../src/nara/codec/go-time.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { attestationText } from "../../src/nara/identity/attestation.ts";
 import { auraOf } from "../../src/nara/identity/aura.ts";

@@ -13,12 +13,8 @@ import {
   vibeOf,
 } from "../../src/nara/identity/barrio.ts";
 import { flairOf, personalFlair } from "../../src/nara/identity/flair.ts";
-import { gemstoneOf } from "../../src/nara/identity/gemstone.ts";
-import {
-  type MemoryMode,
-  memoryModeForRam,
-  memoryProfile,
-} from "../../src/nara/identity/memory-mode.ts";
+import { type MemoryMode, memoryModeForRam, memoryProfile } from "../../src/nara/identity/host.ts";
+import { gemstoneOf } from "../../src/nara/identity/identity.ts";
 import { isBoundTo, parseSoul } from "../../src/nara/identity/soul.ts";
 import { barrios } from "../../src/nara/identity/words.ts";
 import {
@@ -31,7 +27,11 @@ import {
   startingBuzz,
 } from "../../src/nara/neighbours/buzz.ts";
 import type { OnlineState } from "../../src/nara/view/view.ts";
-import { avatarSeed, createAvatarRandom, latticeNoise } from "../../src/shared/creature/seeds.ts";
+import {
+  avatarSeed,
+  createAvatarRandom,
+  latticeNoise,
+} from "../../src/shared/creature/silhouette.ts";
 import { coverSections, goFloat, testCases } from "./support.ts";
 
 interface AuraVector {

@@ -3,7 +3,6 @@
  * must give the same answers. It first gets the knowledge that the recorded answer shows. Random
  * values are not compared, only the rules for them.
  */
-
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import type { MeshResponse } from "../../src/nara/base/mesh-transport.ts";
@@ -11,7 +10,7 @@ import { accept, refuse } from "../../src/nara/base/outcome.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Coordinate } from "../../src/nara/identity/barrio.ts";
-import { personalityOf } from "../../src/nara/identity/personality.ts";
+import { personalityOf } from "../../src/nara/identity/identity.ts";
 import { isFresh, verifyRequest, verifyResponse } from "../../src/nara/mesh/auth.ts";
 import { queryValue } from "../../src/nara/mesh/http.ts";
 import { meshUrl } from "../../src/nara/mesh/protocol.ts";

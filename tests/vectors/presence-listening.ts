@@ -6,7 +6,7 @@
 import { hexToBytes } from "@noble/hashes/utils.js";
 import { expect } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
-import { createBoundedSet } from "../../src/nara/base/bounded-set.ts";
+import { createBoundedSet } from "../../src/nara/base/bounded-map.ts";
 import { decodeBase64, encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";

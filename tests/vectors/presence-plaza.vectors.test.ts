@@ -5,7 +5,7 @@
 
 import { describe, expect } from "vitest";
 import { decodeBase64 } from "../../src/nara/codec/base64.ts";
-import { goString } from "../../src/nara/codec/go-json.ts";
+import { goString } from "../../src/nara/codec/go-format.ts";
 import { decodeGo, raw, struct } from "../../src/nara/codec/go-types.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { isValidPeerName } from "../../src/nara/identity/names.ts";

@@ -6,7 +6,8 @@ import { hexToBytes } from "@noble/hashes/utils.js";
 import { expect } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { decodeBase64, encodeBase64 } from "../../src/nara/codec/base64.ts";
-import { goFloat } from "../../src/nara/codec/go-json.ts";
+import { goFloat } from "../../src/nara/codec/go-format.ts";
+import { parseRfc3339, reencodeRfc3339 } from "../../src/nara/codec/go-time.ts";
 import {
   decodeGo,
   type GoType,
@@ -15,7 +16,6 @@ import {
   struct,
   text,
 } from "../../src/nara/codec/go-types.ts";
-import { parseRfc3339, reencodeRfc3339 } from "../../src/nara/codec/rfc3339.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { seal, symmetricKey, unseal } from "../../src/nara/identity/seal.ts";
 import { messageId, runtimeMessage } from "../../src/nara/runtime/message-patterns.ts";

@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
 import { maxSyncEvents } from "../../src/nara/base/limits.ts";
-import { goString } from "../../src/nara/codec/go-json.ts";
+import { goString } from "../../src/nara/codec/go-format.ts";
 import {
   actorOf,
   decodeSyncEvent,

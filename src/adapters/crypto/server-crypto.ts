@@ -1,6 +1,6 @@
 /** Ed25519 for a process with many naras (docs/explanation/ed25519.md, On a server). */
 import { createHash, createPrivateKey, createPublicKey, sign, verify } from "node:crypto";
-import { createBoundedSet } from "../../nara/base/bounded-set.ts";
+import { createBoundedSet } from "../../nara/base/bounded-map.ts";
 import type { Clock, Crypto, KeyPair, SignatureClaim } from "../../nara/base/ports.ts";
 import { claimsAtOnce, createWebCrypto } from "./web-crypto.ts";
 

@@ -4,7 +4,7 @@
  * each digest array, which takes as much time again.
  */
 import { createHash, hash } from "node:crypto";
-import type { TextHasher } from "../../nara/codec/text-hasher.ts";
+import type { TextHasher } from "../../nara/codec/sha256.ts";
 
 const digestBytes = 32;
 

@@ -1,6 +1,6 @@
 /** Words that many views use, and the frame of the page. */
 
-import { founderOf, trendNameOf } from "../../nara/base/trend-founder.ts";
+import { founderOf, trendNameOf } from "../../nara/identity/looks.ts";
 import type { Personality } from "../../nara/view/view.ts";
 import type { ViewName } from "../../shared/addresses.ts";
 import { dateFormats, fifthOf, largestUnit, roundedAgeMs, withThinSpaces } from "../formats.ts";

@@ -1,7 +1,7 @@
 /** The neighbours, the page of one nara, games, and clout. */
 
 import type { Hand } from "../../nara/base/hands.ts";
-import type { CharacterId } from "../../nara/identity/characters.ts";
+import type { CharacterId } from "../../nara/identity/looks.ts";
 import type { Personality, Score } from "../../nara/view/view.ts";
 import { common } from "./common.ts";
 

@@ -3,7 +3,7 @@
  * English postcards, and the page finds their translation by position (src/ui/base/spoken-lines.ts).
  */
 import type { TeaseTopic } from "../../nara/events/social.ts";
-import type { CharacterId } from "../../nara/identity/characters.ts";
+import type { CharacterId } from "../../nara/identity/looks.ts";
 
 /** At most twelve words. None is about being away. */
 export const jokes: Readonly<Record<TeaseTopic, string>> = {

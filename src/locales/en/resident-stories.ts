@@ -1,5 +1,5 @@
 /** The residents' stories and presents, and the texts around them. The page loads this file on demand. */
-import type { CharacterId } from "../../nara/identity/characters.ts";
+import type { CharacterId } from "../../nara/identity/looks.ts";
 
 export const presents = {
   title: "Presents",

@@ -1,4 +1,4 @@
-import { founderOf, trendNameOf } from "../../nara/base/trend-founder.ts";
+import { founderOf, trendNameOf } from "../../nara/identity/looks.ts";
 import type * as english from "../en/common.ts";
 import { dateFormats, fifthOf, largestUnit, roundedAgeMs, withThinSpaces } from "../formats.ts";
 

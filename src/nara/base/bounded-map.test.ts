@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { rememberResults, setNewest } from "./bounded-map.ts";
+import { BoundedMap, rememberResults } from "./bounded-map.ts";
 
 test("a full map forgets the entry that was set longest ago", () => {
-  const entries = new Map<string, number>();
+  const entries = new BoundedMap<string, number>(2);
   for (const [index, key] of ["alice", "bob", "alice", "carol"].entries()) {
-    setNewest(entries, key, index, 2);
+    entries.set(key, index);
   }
   expect([...entries]).toEqual([
     ["alice", 2],
@@ -31,4 +31,10 @@ test("results for very long arguments are not remembered", () => {
   });
   const long = '"'.repeat(16_000);
   expect([lengthOf(long), lengthOf(long), calls]).toEqual([16_000, 16_000, 2]);
+});
+
+test("a large map stays within its capacity, and keeps nearly that many of its newest entries", () => {
+  const entries = new BoundedMap<number, true>(1000);
+  for (let key = 1; key <= 5000; key++) expect(entries.set(key, true).size).toBeLessThan(1001);
+  expect([entries.has(4000), entries.has(4010), entries.has(5000)]).toEqual([false, true, true]);
 });

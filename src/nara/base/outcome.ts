@@ -11,3 +11,7 @@ export const accept = <Value>(value: Value): { readonly ok: true; readonly value
 export const refuse = <Refusal>(
   refusal: Refusal,
 ): { readonly ok: false; readonly refusal: Refusal } => ({ ok: false, refusal });
+
+/** What was thrown, as text. Libraries and browsers may throw anything. */
+export const errorMessage = (error: unknown): string =>
+  error instanceof Error ? error.message : String(error);

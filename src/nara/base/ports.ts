@@ -5,7 +5,6 @@
 
 import type { MeshTransport } from "./mesh-transport.ts";
 import type { ServerApi } from "./server-api.ts";
-import type { Sharing } from "./sharing.ts";
 
 export type Cancel = () => void;
 
@@ -150,3 +149,38 @@ export interface Ports {
   /** Only for the residents of a server. */
   readonly erasures?: ErasedNaras;
 }
+
+/**
+ * The port for persistent storage on the user's device: a key-value store of strings. Several naras
+ * may share one store, because every key contains the public key or id of its nara.
+ */
+export interface DeviceStore {
+  /** True for an in-memory fallback, which does not count as a copy of the user's data. */
+  readonly isVolatile?: boolean;
+  /** Returns all entries whose key starts with `prefix`, in any order. Rejects if the read fails. */
+  list(prefix: string): Promise<Iterable<readonly [key: string, value: string]>>;
+  /** Writes all entries atomically; `undefined` deletes a key. Rejects if they were not persisted. */
+  write(entries: readonly (readonly [key: string, value: string | undefined])[]): Promise<void>;
+}
+
+/**
+ * Naras of one process on one plaza receive the same messages, and keep the same events. With this port, they decode
+ * each message once and keep each event once. They share only values that each would have computed alone, and
+ * never a verdict. So what a nara believes does not depend on it.
+ */
+export interface Sharing {
+  /**
+   * Calls `compute` for the first nara that asks, and keeps the result for as long as `key` lives.
+   *
+   * @param purpose with the key, it must determine the result
+   */
+  once<Value>(purpose: string, key: object, compute: () => Value): Value;
+  /** An equal event that another nara keeps, or else this one. */
+  keptCopyOf<Event extends { readonly id: string }>(event: Event): Event;
+}
+
+/** For a nara that is alone in its process. */
+export const noSharing: Sharing = {
+  once: (_purpose, _key, compute) => compute(),
+  keptCopyOf: (event) => event,
+};

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { canonicalBase64, decodeBase64, encodeBase64 } from "./base64.ts";
+import { base64ErrorIndex, canonicalBase64, decodeBase64, encodeBase64 } from "./base64.ts";
 
 test("bytes are encoded with padding, and decode as they were encoded", () => {
   fc.assert(
@@ -55,4 +55,15 @@ test("all texts of the same bytes have one canonical form", () => {
     { numRuns: 2000 },
   );
   expect(canonicalBase64("QR==")).toBe("QQ==");
+});
+
+test("the index is the one that Go reports", () => {
+  const indexes = ["***", "YW*j", "YWJ", "YWJjZ", "Y===", "YW=j", "YW=", "YWI=x", "YWJj=", "é"];
+  expect(indexes.map(base64ErrorIndex)).toEqual([0, 2, 0, 4, 1, 2, 3, 4, 4, 0]);
+});
+
+test("there is an index exactly for the texts that cannot be decoded", () => {
+  for (const text of ["", "YWJj", "YWI=", "YQ==", "YW\nJj", "YQ=\n=", "YQ==\n", "***", "YQ", "A"]) {
+    expect(base64ErrorIndex(text) === undefined, text).toBe(decodeBase64(text) !== undefined);
+  }
 });

@@ -8,9 +8,10 @@
  * docs/reference/protocol/events-and-ledger.md, Traps.
  */
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
-import { foldKey } from "./fold-key.ts";
-import { goFloat, goMap as printMap, goString as printString } from "./go-json.ts";
+import { decodeBase64, encodeBase64 } from "./base64.ts";
+import { goFloat, goMap as printMap, goString as printString } from "./go-format.ts";
 import {
+  foldKey,
   type JsonLimits,
   type JsonReader,
   type JsonRefusal,
@@ -323,3 +324,53 @@ function refused<Value>(reader: JsonReader, refusal: JsonRefusal, value: Value):
   refuseJson(reader, refusal);
   return value;
 }
+
+const numberList = list(uint64);
+
+/**
+ * Go's []byte in JSON: base64 text, or null for none (docs/reference/protocol/identity.md §11). It also reads
+ * a list of numbers up to 255, but never prints one.
+ */
+export const bytes: GoType<Uint8Array | null> = {
+  readsNull: true,
+  zero: () => null,
+  read: (reader) => {
+    if (readNull(reader)) return null;
+    const kind = jsonKindOf(peek(reader));
+    if (kind === "string") {
+      const decoded = decodeBase64(readString(reader));
+      if (decoded !== undefined) return decoded;
+    } else if (kind === "array") {
+      const numbers = numberList.read(reader, null) ?? [];
+      if (numbers.every((number) => number <= 255n)) return Uint8Array.from(numbers, Number);
+    }
+    refuseJson(reader, "mistyped");
+    return null;
+  },
+  isEmpty: (value) => value === null || value.length === 0,
+  print: (value) => (value === null ? "null" : `"${encodeBase64(value)}"`),
+};
+
+/**
+ * Combines a Go type with a conversion, so that the rest of the program works with its own names
+ * and units.
+ *
+ * Values are read as `type` and converted by `fromWire`. Before printing, `toWire` converts them
+ * back.
+ */
+export const convertedType = <Wire, Converted>(
+  type: GoType<Wire>,
+  fromWire: (wire: Wire) => Converted,
+  toWire: (converted: Converted) => Wire,
+): GoType<Converted> => {
+  const zero = fromWire(type.zero());
+  return {
+    ...type,
+    plain: undefined,
+    zero: () => zero,
+    read: (reader, previous) =>
+      fromWire(type.read(reader, previous === zero ? type.zero() : toWire(previous))),
+    isEmpty: (value) => type.isEmpty(toWire(value)),
+    print: (value) => type.print(toWire(value)),
+  };
+};

@@ -4,7 +4,7 @@
  */
 
 import { maxRttMs } from "../base/limits.ts";
-import { goFixed } from "../codec/go-fixed.ts";
+import { goFixed } from "../codec/go-format.ts";
 import { float64, omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
 import { storedEvent } from "./event-kind.ts";
 

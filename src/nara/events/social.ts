@@ -5,7 +5,7 @@
 
 import type { Texts } from "../base/texts.ts";
 import { omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
-import type { CharacterId } from "../identity/characters.ts";
+import type { CharacterId } from "../identity/looks.ts";
 import { distinctNames, storedEvent } from "./event-kind.ts";
 import { quip } from "./quips.ts";
 import { type Stamp, stamps } from "./social-reasons.ts";

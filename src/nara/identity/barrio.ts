@@ -3,12 +3,11 @@
  * a cell is the usual round trip in the network. Without a coordinate it follows from a hash that
  * changes every month, the vibe (docs/reference/protocol/identity.md §6). Each nara computes its own grid.
  */
-import { formatRfc3339 } from "../codec/rfc3339.ts";
+import { formatRfc3339 } from "../codec/go-time.ts";
+import { hash64 } from "../codec/hash-id.ts";
 import { utf8 } from "../codec/utf8.ts";
-import { hash64 } from "./hash64.ts";
 import type { Barrio } from "./looks.ts";
-import { pick } from "./pick.ts";
-import { barrios } from "./words.ts";
+import { barrios, pick } from "./words.ts";
 
 /** A Vivaldi coordinate in ms (docs/reference/protocol/presence-and-life.md §6). */
 export interface Coordinate {

@@ -2,12 +2,12 @@
  * Flair: a string of emojis that shows rank, tastes and mood of a nara, in a fixed order
  * (docs/reference/protocol/identity.md §4). Other naras show it as they receive it.
  */
+
+import { hash64 } from "../codec/hash-id.ts";
 import { compareUtf8, utf8 } from "../codec/utf8.ts";
 import { createGoRand } from "./go-rand.ts";
-import { hash64 } from "./hash64.ts";
 import type { OnlineState } from "./looks.ts";
-import { pick } from "./pick.ts";
-import { personalFlairPool } from "./words.ts";
+import { personalFlairPool, pick } from "./words.ts";
 
 /** 0 if unknown. Times are Unix seconds. */
 interface FlairRecord {

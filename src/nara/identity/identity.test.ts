@@ -1,6 +1,13 @@
 import { expect, test } from "vitest";
+import { english } from "../base/texts.ts";
 import { mintSoul } from "../testing/mint-soul.ts";
-import { createIdentity, identityNamed, mintIdentity } from "./identity.ts";
+import {
+  createIdentity,
+  type Identity,
+  identityNamed,
+  mintIdentity,
+  renamedIdentity,
+} from "./identity.ts";
 import { bindSoul } from "./soul.ts";
 
 const soul = mintSoul(new Uint8Array(32).fill(3), "alice");
@@ -35,4 +42,17 @@ test("a soul may get another name, but a foreign one only if it was made for it"
   expect(identityNamed(soul, "Río")).toBeUndefined();
   expect(identityNamed(bindSoul(soul.seed, "Río"), "Río")).toMatchObject({ name: "Río" });
   expect(identityNamed(bindSoul(soul.seed, "a b"), "a b")).toBeUndefined();
+});
+
+function renamed(identity: Identity, name: string): Identity {
+  const outcome = renamedIdentity(identity, name, english);
+  if (!outcome.ok) throw new Error(outcome.refusal);
+  return outcome.value;
+}
+
+test("a new name gets a new seed, and the earlier name gets its soul back", () => {
+  const alice = createIdentity(bindSoul(new Uint8Array(32).fill(7), "alice"), "alice");
+  const carol = renamed(renamed(alice, "bob"), "carol");
+  expect(carol.soul.seed).not.toEqual(alice.soul.seed);
+  expect(renamed(carol, "alice").soulText).toBe(alice.soulText);
 });

@@ -1,11 +1,27 @@
-/** The unchangeable properties of a nara, which follow from its soul and its name. */
+/**
+ * The unchangeable properties of a nara, which follow from its soul and its name, and the validation of
+ * souls and names that users enter.
+ */
 
+import { sha256 } from "#sha256";
+import { accept, type Outcome, refuse } from "../base/outcome.ts";
+import { english, type Texts } from "../base/texts.ts";
+import { hash64 } from "../codec/hash-id.ts";
+import { utf8 } from "../codec/utf8.ts";
 import { personalFlair } from "./flair.ts";
-import { gemstoneOf } from "./gemstone.ts";
+import { createGoRand } from "./go-rand.ts";
 import type { Personality } from "./looks.ts";
 import { isGenericName, isValidOwnName, isValidPeerName, nameFromSeed } from "./names.ts";
-import { personalityOf } from "./personality.ts";
-import { formatSoul, isBoundTo, mintSoulWithGeneratedName, naraId, type Soul } from "./soul.ts";
+import {
+  bindSoul,
+  formatSoul,
+  isBoundTo,
+  mintSoulWithGeneratedName,
+  naraId,
+  parseSoul,
+  type Soul,
+} from "./soul.ts";
+import { gemstones, pick } from "./words.ts";
 
 export interface Identity {
   readonly name: string;
@@ -64,4 +80,60 @@ export function identityNamed(soul: Soul, givenName: string): Identity | undefin
   const isName =
     isValidOwnName(givenName) || (isValidPeerName(givenName) && isBoundTo(soul, givenName));
   return isName ? createIdentity(soul, givenName) : undefined;
+}
+
+/** Reads a soul and its name. Refusals never contain the soul, because it is secret. */
+export function identityOf(
+  given: {
+    readonly soul: string;
+    readonly name: string;
+  },
+  texts: Texts = english,
+): Outcome<Identity> {
+  const parsed = parseSoul(given.soul);
+  if (!parsed.ok) return refuse(soulError(given.soul, parsed.refusal, texts));
+  const identity = identityNamed(parsed.value, given.name);
+  return identity === undefined ? refuse(nameError(given.name, texts)) : accept(identity);
+}
+
+/**
+ * Each name gets its own seed, so that the two naras do not share a key. The seed is mixed with the hashes
+ * of both names by XOR, so a nara that takes an earlier name again gets its earlier key.
+ */
+export function renamedIdentity(present: Identity, name: string, texts: Texts): Outcome<Identity> {
+  if (!isValidOwnName(name)) return refuse(nameError(name, texts));
+  if (isGenericName(name)) return refuse(texts.host.genericName(name));
+  let { seed } = present.soul;
+  for (const hash of [sha256(present.name), sha256(name)])
+    seed = seed.map((byte, at) => byte ^ (hash[at] ?? 0));
+  return accept(createIdentity(bindSoul(seed, name), name));
+}
+
+function soulError(text: string, refusal: "not base58" | "not 40 bytes", { host }: Texts): string {
+  if (text === "") return host.emptySoul;
+  if (refusal === "not 40 bytes") return host.soulLength(text.length);
+  return host.soulCharacter(
+    [...text].find((character) => !/[1-9A-HJ-NP-Za-km-z]/.test(character)) ?? "",
+  );
+}
+
+const nameError = (name: string, { host }: Texts): string => host.badName(name.slice(0, 80));
+
+/**
+ * Computes the personality from the soul (docs/reference/protocol/identity.md §3).
+ *
+ * The order of the three random numbers is part of the protocol.
+ */
+export function personalityOf(soulText: string): Personality {
+  const random = createGoRand(hash64(utf8(soulText)));
+  const agreeableness = random.intn(100);
+  const sociability = random.intn(100);
+  const chill = random.intn(100);
+  return { agreeableness, sociability, chill };
+}
+
+/** The gem in the flair of a nara whose bond is valid (docs/reference/protocol/identity.md §3). */
+export function gemstoneOf(name: string, soulText: string): string {
+  const index = hash64(utf8(name), utf8(soulText)) % BigInt(gemstones.length);
+  return pick(gemstones, Number(index));
 }

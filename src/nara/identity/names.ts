@@ -4,11 +4,10 @@
  */
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { maxNameCodePoints } from "../base/limits.ts";
+import { hash64 } from "../codec/hash-id.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { createGoRand } from "./go-rand.ts";
-import { hash64 } from "./hash64.ts";
-import { pick } from "./pick.ts";
-import { adjectives, nouns } from "./words.ts";
+import { adjectives, nouns, pick } from "./words.ts";
 
 /** Parts of default names of machines (§1). `Mac` is listed there too, but can never match. */
 const genericParts = [

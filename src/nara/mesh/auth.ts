@@ -17,7 +17,7 @@ import type { MeshHeaders } from "../base/mesh-transport.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { Crypto } from "../base/ports.ts";
 import { decodeBase64, encodeBase64 } from "../codec/base64.ts";
-import { goDuration } from "../codec/go-duration.ts";
+import { goDuration } from "../codec/go-time.ts";
 import { utf8 } from "../codec/utf8.ts";
 import type { Author } from "../sync/event-list.ts";
 

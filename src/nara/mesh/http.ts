@@ -3,7 +3,7 @@
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
 import type { MeshHeaders, MeshResponse } from "../base/mesh-transport.ts";
-import { goString } from "../codec/go-json.ts";
+import { goString } from "../codec/go-format.ts";
 import { encodeGo, type GoType } from "../codec/go-types.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
 

@@ -6,8 +6,9 @@
 import type { DropReason } from "../base/drops.ts";
 import { maxPostcardHops, maxStringBytes } from "../base/limits.ts";
 import { type Outcome, refuse } from "../base/outcome.ts";
-import { bytes } from "../codec/go-bytes.ts";
+import { reencodeRfc3339 } from "../codec/go-time.ts";
 import {
+  bytes,
   decodeGo,
   type GoType,
   int64,
@@ -20,7 +21,6 @@ import {
   type ValueOf,
 } from "../codec/go-types.ts";
 import { plazaLimits, readRaw, refuseJson } from "../codec/json-reader.ts";
-import { reencodeRfc3339 } from "../codec/rfc3339.ts";
 import { utf8Length } from "../codec/utf8.ts";
 
 /** §1. */

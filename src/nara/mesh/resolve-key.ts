@@ -4,11 +4,10 @@
  * pinned, and the next message of this nara can be verified.
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §1, Resolution)
  */
-
 import { setNewest } from "../base/bounded-map.ts";
 import type { MeshHint, MeshHints } from "../base/mesh-transport.ts";
 import type { Clock } from "../base/ports.ts";
-import { createRateLimit } from "../base/rate-limit.ts";
+import { createRateLimit } from "../base/token-bucket.ts";
 import { decodeBase64 } from "../codec/base64.ts";
 import { isValidPeerName } from "../identity/names.ts";
 import type { Keyring } from "../trust/keyring.ts";

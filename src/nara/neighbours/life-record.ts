@@ -3,8 +3,8 @@
  * (docs/reference/protocol/presence-and-life.md, notation; identity.md §8).
  */
 
-import { convertedType } from "../codec/converted-type.ts";
 import {
+  convertedType,
   encodeGo,
   float64,
   type GoType,

@@ -2,13 +2,12 @@
  * The Status: what a nara publishes about itself in howdys and newspapers. Order, types and omitted
  * fields on the wire: docs/reference/protocol/identity.md §8.
  */
-
 import type { DropReason } from "../base/drops.ts";
 import { maxCoordinateMs, maxFieldBytes } from "../base/limits.ts";
 import { type Outcome, refuse } from "../base/outcome.ts";
-import { convertedType } from "../codec/converted-type.ts";
 import {
   bool,
+  convertedType,
   decodeGo,
   encodeGo,
   float64,
@@ -22,9 +21,9 @@ import {
   uint64,
 } from "../codec/go-types.ts";
 import { utf8Length } from "../codec/utf8.ts";
+import { cleanNickname } from "../codec/written-text.ts";
 import type { Coordinate } from "../identity/barrio.ts";
 import type { Aura, Personality } from "../identity/looks.ts";
-import { cleanNickname } from "../identity/nickname.ts";
 import { highestBuzz, lowestBuzz, maxChattiness } from "./buzz.ts";
 import { type LifeRecord, lifeRecordType } from "./life-record.ts";
 

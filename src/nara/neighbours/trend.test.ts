@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import * as spanish from "../../locales/es/nara.ts";
 import { english } from "../base/texts.ts";
-import { trendNameOf } from "../base/trend-founder.ts";
+import { trendNameOf } from "../identity/looks.ts";
 import { zeroStatus } from "./status.ts";
 import { isValidTrend, trendEmojis, trendNote, validEmoji, withoutBadTrend } from "./trend.ts";
 

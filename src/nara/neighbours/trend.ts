@@ -1,5 +1,5 @@
 /** The names and emojis of trends (docs/reference/protocol/tables/trends.json; identity.md §8). */
-import { founderOf, trendNameOf } from "../base/trend-founder.ts";
+import { founderOf, trendNameOf } from "../identity/looks.ts";
 import { isValidPeerName } from "../identity/names.ts";
 import type { TimelineNote } from "../runtime/service.ts";
 import type { NaraStatus } from "./status.ts";

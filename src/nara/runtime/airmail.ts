@@ -4,7 +4,7 @@
  * | | |
  * |---|---|
  * | signed | `nara airmail v1`, the receiver's key in base64, and the text, joined by `\n` |
- * | sealed | the sender's key (32 bytes), the signature (64 bytes), and the text in UTF-8 (identity/hpke.ts) |
+ * | sealed | the sender's key (32 bytes), the signature (64 bytes), and the text in UTF-8 (identity/seal.ts) |
  *
  * The signature covers the receiver, so a receiver cannot pass a text on as if it were for another nara.
  * It can prove to a third party what it has received, which abuse reports rely on.
@@ -14,8 +14,7 @@ import type { Crypto, KeyPair } from "../base/ports.ts";
 import type { SignedMail } from "../base/schemas.ts";
 import { decodeBase64, encodeBase64 } from "../codec/base64.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
-import { sealFor } from "../identity/hpke.ts";
-import type { Vault } from "../identity/seal.ts";
+import { sealFor, type Vault } from "../identity/seal.ts";
 
 /** Keys and sealed texts are base64. */
 export interface Airmail {

@@ -3,7 +3,7 @@
  * arrive during a run are coalesced into one further run. A failed run is retried with exponential
  * backoff and jitter.
  */
-import { errorMessage } from "../base/error-message.ts";
+import { errorMessage } from "../base/outcome.ts";
 import type { Cancel } from "../base/ports.ts";
 import type { ServiceContext } from "./service.ts";
 

@@ -1,8 +1,7 @@
 /** Reads the events that arrive on the plaza, and passes them to the intake. */
-
-import type { BoundedSet } from "../base/bounded-set.ts";
+import type { BoundedSet } from "../base/bounded-map.ts";
 import type { DropReason } from "../base/drops.ts";
-import { noSharing, type Sharing } from "../base/sharing.ts";
+import { noSharing, type Sharing } from "../base/ports.ts";
 import { actorOf, decodeSyncEvent, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { Intake } from "../trust/intake.ts";
 import type { Arrival, EventBehaviour, StageTools } from "./behaviour.ts";

@@ -1,5 +1,5 @@
 /** The handlers that services have registered, by kind of event or message. */
-import { errorMessage } from "../base/error-message.ts";
+import { errorMessage } from "../base/outcome.ts";
 import type { Log } from "../base/ports.ts";
 import { createLogger } from "./log.ts";
 

@@ -11,7 +11,7 @@
  */
 
 import type { DropReason } from "../base/drops.ts";
-import { errorMessage } from "../base/error-message.ts";
+import { errorMessage } from "../base/outcome.ts";
 import type { Clock } from "../base/ports.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import type { Arrival } from "./behaviour.ts";

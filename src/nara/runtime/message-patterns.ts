@@ -16,10 +16,10 @@ import type { DropReason } from "../base/drops.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import { encodeBase58 } from "../codec/base58.ts";
 import { decodeBase64, encodeBase64 } from "../codec/base64.ts";
-import { goString } from "../codec/go-json.ts";
+import { goString } from "../codec/go-format.ts";
+import { formatRfc3339, parseRfc3339 } from "../codec/go-time.ts";
 import { decodeGo, type GoType } from "../codec/go-types.ts";
 import { type JsonLimits, plazaLimits } from "../codec/json-reader.ts";
-import { formatRfc3339, parseRfc3339 } from "../codec/rfc3339.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { readWireMessage, wireMessage } from "../mesh/protocol.ts";
 import {

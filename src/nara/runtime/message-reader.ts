@@ -2,9 +2,7 @@
  * Reads runtime messages, howdys and other messages that are not events. Passes them to the call
  * that waits for them, or to their handlers.
  */
-
-import type { Clock } from "../base/ports.ts";
-import type { Sharing } from "../base/sharing.ts";
+import type { Clock, Sharing } from "../base/ports.ts";
 import {
   type Arrival,
   type Behaviour,

@@ -7,8 +7,7 @@
  */
 
 import type { Refusal } from "../base/drops.ts";
-import { errorMessage } from "../base/error-message.ts";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
+import { accept, errorMessage, type Outcome, refuse } from "../base/outcome.ts";
 import {
   type Behaviour,
   type Draft,

@@ -2,18 +2,22 @@
  * The runtime connects the services with the plaza and the mesh. It decodes, verifies and signs
  * messages, and starts and stops the services. It does not decide what the nara sends.
  */
-import { createBoundedMap } from "../base/bounded-map.ts";
-import { createBoundedSet } from "../base/bounded-set.ts";
-import type { DeviceStore } from "../base/device-store.ts";
+import { createBoundedMap, createBoundedSet } from "../base/bounded-map.ts";
 import { createDropCounters, type DropCounters, type DropReason } from "../base/drops.ts";
 import { maxFrameBytes } from "../base/limits.ts";
 import { createListeners } from "../base/listeners.ts";
 import { accept, type Outcome } from "../base/outcome.ts";
-import type { Cancel, KeyPair, PlazaFrame, Ports } from "../base/ports.ts";
-import { createRateLimit } from "../base/rate-limit.ts";
-import { noSharing } from "../base/sharing.ts";
+import {
+  type Cancel,
+  type DeviceStore,
+  type KeyPair,
+  noSharing,
+  type PlazaFrame,
+  type Ports,
+} from "../base/ports.ts";
 import { alwaysEnglish, type CurrentTexts } from "../base/texts.ts";
 import type { TierOf } from "../base/tiers.ts";
+import { createRateLimit } from "../base/token-bucket.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import { type EventKindName, eventKinds, namesIn, type SyncEvent } from "../events/sync-event.ts";
 import type { Vault } from "../identity/seal.ts";

@@ -2,8 +2,7 @@
  * Gives each service its context, starts the services in order, and stops them in reverse order. If one
  * cannot start, all others are stopped.
  */
-import { errorMessage } from "../base/error-message.ts";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
+import { accept, errorMessage, type Outcome, refuse } from "../base/outcome.ts";
 import type { Ports } from "../base/ports.ts";
 import { noServer } from "../base/server-api.ts";
 import type { SyncEvent } from "../events/sync-event.ts";

@@ -1,6 +1,6 @@
 /** The timers of one service. They end with the service. Exceptions in tasks are logged. */
 
-import { errorMessage } from "../base/error-message.ts";
+import { errorMessage } from "../base/outcome.ts";
 import type { Cancel, Clock } from "../base/ports.ts";
 
 export interface Timers {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type CharacterId, characters } from "../identity/characters.ts";
+import { type CharacterId, characters } from "../identity/looks.ts";
 import type { Nara } from "../nara.ts";
 import { createIdleNara } from "../testing/idle-nara.ts";
 import { syncSetting } from "../user-data/records.ts";

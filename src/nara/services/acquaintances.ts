@@ -3,8 +3,9 @@
  * (docs/explanation/residents.md). Meetings and opened presents are grow-only sets, so all devices
  * add up, a day counts once, and an absence loses nothing.
  */
+
 import * as v from "valibot";
-import { type CharacterId, characterName, characters } from "../identity/characters.ts";
+import { type CharacterId, characterName, characters } from "../identity/looks.ts";
 import { service } from "../runtime/service.ts";
 import { command } from "../runtime/service-api.ts";
 import { collection } from "../user-data/records.ts";

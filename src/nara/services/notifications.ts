@@ -3,12 +3,13 @@
  * device's subscription, the user's quiet hours, and whether the user is looking at the nara. The last
  * two affect all devices, so a device without a subscription reports them too.
  */
+
 import * as v from "valibot";
 import { accept, type Outcome } from "../base/outcome.ts";
 import type { Cancel } from "../base/ports.ts";
+import { waitAtMost } from "../base/retry.ts";
 import { parseJsonAs } from "../base/schemas.ts";
 import { apiLimits, type PushDevice, pushDeviceSchema } from "../base/server-api.ts";
-import { waitAtMost } from "../base/wait-at-most.ts";
 import { createBackgroundTask } from "../runtime/background-task.ts";
 import { service } from "../runtime/service.ts";
 import { command } from "../runtime/service-api.ts";

@@ -8,13 +8,12 @@
  * | `rps:challenge`: its seal | `rps:commit`: its seal, or none if it does not want to play |
  * | `rps:reveal`: its hand and nonce | `rps:result`: its hand and nonce |
  */
-
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import { sha256Hex } from "#sha256";
 import { compareHands, type Hand, handIcons, hands } from "../base/hands.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
-import { createRateLimit } from "../base/rate-limit.ts";
+import { createRateLimit } from "../base/token-bucket.ts";
 import { struct, text, type ValueOf } from "../codec/go-types.ts";
 import type { Personality } from "../identity/looks.ts";
 import { meshRequest } from "../runtime/message-patterns.ts";

@@ -3,12 +3,10 @@
  * or starts a new one. The result is shown in its Status and flair. There is no event for it.
  * (docs/reference/protocol/presence-and-life.md §7, Trends)
  */
-
 import { accept } from "../base/outcome.ts";
-import { shuffled } from "../base/shuffled.ts";
-import { trendNameOf } from "../base/trend-founder.ts";
+import { shuffled } from "../base/random.ts";
 import { monthAt, vibeOf } from "../identity/barrio.ts";
-import type { Personality } from "../identity/looks.ts";
+import { type Personality, trendNameOf } from "../identity/looks.ts";
 import { isOnline, type Neighbour } from "../neighbours/neighbour.ts";
 import { isValidTrend, noTrend, type Trend, trendEmojis, validEmoji } from "../neighbours/trend.ts";
 import { type Service, service } from "../runtime/service.ts";

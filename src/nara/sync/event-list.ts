@@ -17,9 +17,9 @@ import type { Mutable } from "../base/mutable.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { Clock, KeyPair, SignatureClaim } from "../base/ports.ts";
 import { decodeBase64, encodeBase64 } from "../codec/base64.ts";
-import { foldKey } from "../codec/fold-key.ts";
 import { type GoType, readInto, struct, text } from "../codec/go-types.ts";
 import {
+  foldKey,
   type JsonLimits,
   type JsonReader,
   type JsonRefusal,

@@ -4,8 +4,7 @@
 
 import { nsPerS } from "../base/nanoseconds.ts";
 import { accept, type Outcome } from "../base/outcome.ts";
-import type { SignatureClaim } from "../base/ports.ts";
-import { noSharing } from "../base/sharing.ts";
+import { noSharing, type SignatureClaim } from "../base/ports.ts";
 import { encodeGo, int64, text } from "../codec/go-types.ts";
 import type { JsonRefusal } from "../codec/json-reader.ts";
 import { syncResponse } from "../events/event-messages.ts";

@@ -3,8 +3,7 @@
  * residents to their backup. It is not part of the reference's protocol.
  */
 import { isTrustedTier } from "../base/tiers.ts";
-import { convertedType } from "../codec/converted-type.ts";
-import { bool, omitEmpty, safeInt, struct, text } from "../codec/go-types.ts";
+import { bool, convertedType, omitEmpty, safeInt, struct, text } from "../codec/go-types.ts";
 import type { LifeSummary } from "../life/fold.ts";
 import { foldInput, type Lives } from "../life/lives.ts";
 import { onlineState } from "../life/reports.ts";

@@ -4,13 +4,11 @@
  * asks what is believed about a life. Long lists are divided into slices.
  * While the signatures of one slice are verified, the next one is prepared.
  */
-
 import { setNewest } from "../base/bounded-map.ts";
 import type { DropReason, Refusal } from "../base/drops.ts";
 import { maxBatchEvents } from "../base/limits.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
-import type { Clock, ErasedNaras } from "../base/ports.ts";
-import { noSharing, type Sharing } from "../base/sharing.ts";
+import { type Clock, type ErasedNaras, noSharing, type Sharing } from "../base/ports.ts";
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
 import { bringsKey, kindOf, mentionsOf, namesIn, type SyncEvent } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";

@@ -6,13 +6,12 @@
  * - A change becomes visible only after the device has persisted it.
  * - Transactions and merges run one at a time, and only after the stored records have been loaded.
  */
+
 import * as v from "valibot";
-import type { DeviceStore } from "../base/device-store.ts";
-import { errorMessage } from "../base/error-message.ts";
 import { createListeners } from "../base/listeners.ts";
 import { msOf } from "../base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
-import type { Cancel, Clock } from "../base/ports.ts";
+import { accept, errorMessage, type Outcome, refuse } from "../base/outcome.ts";
+import type { Cancel, Clock, DeviceStore } from "../base/ports.ts";
 import { parseJsonAs } from "../base/schemas.ts";
 import type { CurrentTexts } from "../base/texts.ts";
 import {

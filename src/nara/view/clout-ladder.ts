@@ -6,8 +6,8 @@
 import type { Guide } from "../base/mesh-transport.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
+import { waitAtMost } from "../base/retry.ts";
 import type { Texts } from "../base/texts.ts";
-import { waitAtMost } from "../base/wait-at-most.ts";
 import { describeEvent, mentionsOf, type SyncEvent } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";

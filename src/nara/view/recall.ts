@@ -2,9 +2,8 @@
  * Answers a page's questions about the memory of a nara: single events, and how much
  * it remembers and has forgotten.
  */
-
 import type { EventKindName } from "../events/sync-event.ts";
-import type { MemoryMode } from "../identity/memory-mode.ts";
+import type { MemoryMode } from "../identity/host.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { createDetails, type Details, type DetailsParts } from "./details.ts";
 import type { MemoryOfKind, MemoryView } from "./view.ts";

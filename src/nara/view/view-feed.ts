@@ -2,15 +2,14 @@
  * Creates the view of a nara, and notifies pages of each change. The view is always computed from
  * the state of the nara. Only the last lines of the timeline are kept here.
  */
-
 import { type DropReason, isSuspicious } from "../base/drops.ts";
 import { msOf } from "../base/nanoseconds.ts";
 import type { Cancel, Clock } from "../base/ports.ts";
 import type { CurrentTexts, Texts, Wording, Words } from "../base/texts.ts";
 import { isEvidence } from "../events/social.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
-import { characterName, findCharacter } from "../identity/characters.ts";
 import type { Identity } from "../identity/identity.ts";
+import { characterName, findCharacter } from "../identity/looks.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { Service, TimelineNote } from "../runtime/service.ts";

@@ -5,9 +5,8 @@
  */
 import type { TeaseReason } from "../events/quips.ts";
 import type { EventKindName } from "../events/sync-event.ts";
-import type { CharacterId } from "../identity/characters.ts";
-import type { Aura, Barrio, OnlineState, Personality } from "../identity/looks.ts";
-import type { MemoryMode } from "../identity/memory-mode.ts";
+import type { MemoryMode } from "../identity/host.ts";
+import type { Aura, Barrio, CharacterId, OnlineState, Personality } from "../identity/looks.ts";
 import type { ForgetReason } from "../ledger/ledger-types.ts";
 import type { TransportChoice, TransportMode } from "../mesh/transport-mode.ts";
 import type { Friends } from "../projections/projections.ts";

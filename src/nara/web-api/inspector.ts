@@ -4,7 +4,7 @@
  */
 import type { MeshResponse } from "../base/mesh-transport.ts";
 import { nsPerS } from "../base/nanoseconds.ts";
-import { goFloat, goMap, goString } from "../codec/go-json.ts";
+import { goFloat, goMap, goString } from "../codec/go-format.ts";
 import {
   actorOf,
   describeEvent,

@@ -3,7 +3,7 @@
  * (docs/reference/protocol/ui-and-api.md §b).
  */
 import { nsPerS } from "../base/nanoseconds.ts";
-import { goFloat, goMap, goString } from "../codec/go-json.ts";
+import { goFloat, goMap, goString } from "../codec/go-format.ts";
 import { encodeGo } from "../codec/go-types.ts";
 import { oldestFirst } from "../events/sync-event.ts";
 import { onlineState } from "../life/reports.ts";

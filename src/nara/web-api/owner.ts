@@ -4,7 +4,7 @@
  * reference allows these requests to everybody (docs/reference/protocol/ui-and-api.md §d).
  */
 import type { MeshResponse } from "../base/mesh-transport.ts";
-import { goString } from "../codec/go-json.ts";
+import { goString } from "../codec/go-format.ts";
 import { decodeGo, decodeGoStream, encodeGo, map, raw, struct, text } from "../codec/go-types.ts";
 import { fromUtf8 } from "../codec/utf8.ts";
 import { verifyRequest } from "../mesh/auth.ts";

@@ -11,7 +11,7 @@ import { secondsOf } from "../base/nanoseconds.ts";
 import type { Outcome } from "../base/outcome.ts";
 import type { Clock, Crypto } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
-import { goFloat, goMap, goString } from "../codec/go-json.ts";
+import { goFloat, goMap, goString } from "../codec/go-format.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import type { Life, Lives } from "../life/lives.ts";
 import type { Postcard } from "../mesh/protocol.ts";

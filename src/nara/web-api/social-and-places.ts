@@ -3,7 +3,7 @@
  * `/proximity` (ui-and-api §b).
  */
 import { nsPerS } from "../base/nanoseconds.ts";
-import { goFloat, goMap, goString } from "../codec/go-json.ts";
+import { goFloat, goMap, goString } from "../codec/go-format.ts";
 import { quip } from "../events/quips.ts";
 import { isEvidence } from "../events/social.ts";
 import { areInSameBarrio, type BarrioGrid, type Coordinate, monthAt } from "../identity/barrio.ts";

@@ -14,7 +14,7 @@
  */
 import type { MeshHandler } from "../base/mesh-transport.ts";
 import type { Cancel } from "../base/ports.ts";
-import { goString } from "../codec/go-json.ts";
+import { goString } from "../codec/go-format.ts";
 import { describeEvent, type SyncEvent } from "../events/sync-event.ts";
 import {
   cleanPath,

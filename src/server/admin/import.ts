@@ -6,9 +6,8 @@ import { type FileHandle, mkdir, mkdtemp, open, rm, writeFile } from "node:fs/pr
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import pLimit from "p-limit";
-import { errorMessage } from "../../nara/base/error-message.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { accept, errorMessage, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { errorReason, replaceFile } from "../base/file-system.ts";

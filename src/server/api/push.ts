@@ -19,7 +19,7 @@ import {
 } from "../../nara/base/server-api.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { isQuiet } from "../../nara/identity/manners.ts";
-import type { PushPayload } from "../../shared/push.ts";
+import type { PushPayload } from "../../shared/server-contract.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { growthOf } from "../store/capacity.ts";

@@ -4,7 +4,7 @@ import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { apiLimits } from "../../nara/base/server-api.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { erasedMarker } from "../../shared/erasure.ts";
+import { erasedMarker } from "../../shared/server-contract.ts";
 import type { Metrics } from "../base/metrics.ts";
 import { growthOf } from "../store/capacity.ts";
 import { createKeyQueues } from "../store/key-queues.ts";

@@ -6,8 +6,7 @@
 import type { Socket } from "node:net";
 import { createInterface } from "node:readline";
 import { deserialize, serialize } from "node:v8";
-import { errorMessage } from "../../nara/base/error-message.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { accept, errorMessage, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Store, StoredEntry, Table, TableSpec } from "../store/store.ts";
 import type { Bus } from "./bus.ts";
 

@@ -4,7 +4,6 @@
  * The reconnection of the NATS client is off. It has one password for all addresses, and waits for ever to empty
  * its socket to a node that hangs.
  */
-
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { createConnection, isIP } from "node:net";
@@ -24,9 +23,8 @@ import {
   parseUrlWithCredentials,
   type UrlWithCredentials,
 } from "../../adapters/plaza/plaza-url.ts";
-import { errorMessage } from "../../nara/base/error-message.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { accept, errorMessage, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Log } from "../../nara/base/ports.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { createWarn } from "../base/context.ts";

@@ -11,7 +11,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { JetStreamApiError, type JetStreamManager, jetstreamManager } from "@nats-io/jetstream";
 import { InvalidArgumentError } from "@nats-io/transport-node";
 import pLimit from "p-limit";
-import { errorMessage } from "../../nara/base/error-message.ts";
+import { errorMessage } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { createWarn, type Warn } from "../base/context.ts";
 import { limits } from "../base/limits.ts";

@@ -8,7 +8,7 @@ import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel, Log } from "../../nara/base/ports.ts";
 import { keySchema } from "../../nara/base/schemas.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
-import { blockedReason } from "../../shared/operator.ts";
+import { blockedReason } from "../../shared/server-contract.ts";
 import { errorCode, errorReason } from "../base/file-system.ts";
 import { type IpRange, ipRangesOf, isInRanges, readIpRange } from "../base/network-address.ts";
 import type { Bus } from "../cluster/bus.ts";

@@ -5,12 +5,12 @@
 
 import * as v from "valibot";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
-import { founderOf } from "../../nara/base/trend-founder.ts";
 import { decodeGo } from "../../nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { decodeSyncEvent, kindOf, namesIn } from "../../nara/events/sync-event.ts";
+import { founderOf } from "../../nara/identity/looks.ts";
 import { acquaintanceType } from "../../nara/trust/acquaintances.ts";
-import { erasedMarker } from "../../shared/erasure.ts";
+import { erasedMarker } from "../../shared/server-contract.ts";
 import { classifyBlock, withoutNamePrefix } from "../entry/blocklist.ts";
 import {
   decodeJson,

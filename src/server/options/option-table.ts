@@ -6,13 +6,20 @@
 import * as v from "valibot";
 import { parsePlazaUrl } from "../../adapters/plaza/plaza-url.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import {
+  type MemoryProfile,
+  maxMemoryEvents,
+  memoryProfile,
+  minMemoryEvents,
+} from "../../nara/identity/host.ts";
 import type { QuietHours } from "../../nara/identity/manners.ts";
-import { maxMemoryEvents, minMemoryEvents } from "../../nara/identity/memory-bounds.ts";
-import { type MemoryProfile, memoryProfile } from "../../nara/identity/memory-mode.ts";
 import { meshPort } from "../../nara/mesh/protocol.ts";
 import { transportChoices } from "../../nara/mesh/transport-mode.ts";
-import { maxContactLength } from "../../shared/operator.ts";
-import { defaultStrangerPolicy, strangerPolicies } from "../../shared/stranger-policy.ts";
+import {
+  defaultStrangerPolicy,
+  maxContactLength,
+  strangerPolicies,
+} from "../../shared/server-contract.ts";
 import { logFormats } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { ipRangesOf, loopbackRanges, privateRanges } from "../base/network-address.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { memoryProfile } from "../../nara/identity/host.ts";
 import { openManners } from "../../nara/identity/manners.ts";
-import { memoryProfile } from "../../nara/identity/memory-mode.ts";
 import { ipRangesOf } from "../base/network-address.ts";
 import { type Options, parseOptions } from "./options.ts";
 

@@ -2,8 +2,7 @@
 import type { IConnackPacket, IConnectPacket, Packet } from "mqtt-packet";
 import mqttPacket from "mqtt-packet";
 import { readPacketHeader } from "../../adapters/plaza/packet-splitter.ts";
-import { errorMessage } from "../../nara/base/error-message.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { accept, errorMessage, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import { limits } from "../base/limits.ts";
 

@@ -1,7 +1,7 @@
 /** Tells naras which other naras they can reach through the relay. (docs/reference/tunnel.md §5) */
 import type { Guide, MeshHint } from "../../nara/base/mesh-transport.ts";
 import type { Random } from "../../nara/base/ports.ts";
-import { shuffled } from "../../nara/base/shuffled.ts";
+import { shuffled } from "../../nara/base/random.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { maxListedNaras } from "../../tunnel/relay-requests.ts";
 import type { Homes } from "../plaza/villages.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { memoryProfile } from "../../nara/identity/memory-mode.ts";
+import { memoryProfile } from "../../nara/identity/host.ts";
 import { createHeapGuard, heapLimitBytes, pauseAfterChangeMs } from "./heap-guard.ts";
 
 function guardResident(count: number) {

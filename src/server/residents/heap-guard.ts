@@ -8,8 +8,7 @@
 import { constants, PerformanceObserver } from "node:perf_hooks";
 import { getHeapSpaceStatistics, getHeapStatistics } from "node:v8";
 import type { Cancel, Clock, Log } from "../../nara/base/ports.ts";
-import { minMemoryEvents } from "../../nara/identity/memory-bounds.ts";
-import type { MemoryProfile } from "../../nara/identity/memory-mode.ts";
+import { type MemoryProfile, minMemoryEvents } from "../../nara/identity/host.ts";
 import { limits } from "../base/limits.ts";
 import type { Villages } from "../plaza/villages.ts";
 

@@ -3,11 +3,18 @@
 import { isDeepStrictEqual } from "node:util";
 import { noMesh } from "../../adapters/no-mesh.ts";
 import type { Guide, MeshTransport } from "../../nara/base/mesh-transport.ts";
-import type { Cancel, Clock, Crypto, Log, Plaza, Ports, Random } from "../../nara/base/ports.ts";
-import type { Sharing } from "../../nara/base/sharing.ts";
+import type {
+  Cancel,
+  Clock,
+  Crypto,
+  Log,
+  Plaza,
+  Ports,
+  Random,
+  Sharing,
+} from "../../nara/base/ports.ts";
+import { type MemoryProfile, memoryProfile, minMemoryEvents } from "../../nara/identity/host.ts";
 import { createIdentity, type Identity, mintIdentity } from "../../nara/identity/identity.ts";
-import { minMemoryEvents } from "../../nara/identity/memory-bounds.ts";
-import { type MemoryProfile, memoryProfile } from "../../nara/identity/memory-mode.ts";
 import { villageResidentName } from "../../nara/identity/names.ts";
 import { bindSoul } from "../../nara/identity/soul.ts";
 import type { Ledger } from "../../nara/ledger/ledger.ts";
@@ -104,7 +111,7 @@ export function startResidents(parts: ResidentsParts): Residents {
 }
 
 /**
- * What the residents of one village share (nara/base/sharing.ts).
+ * What the residents of one village share (nara/base/ports.ts).
  *
  * @param ledgers of the residents. They are the only place in which events are kept
  */

@@ -11,16 +11,15 @@ import { postcards } from "../../locales/en/resident-lines.ts";
 import { setNewest } from "../../nara/base/bounded-map.ts";
 import { minAbsenceMs } from "../../nara/base/limits.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { pick } from "../../nara/base/pick.ts";
 import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
-import { createRateLimit } from "../../nara/base/rate-limit.ts";
-import { shuffled } from "../../nara/base/shuffled.ts";
+import { pick, shuffled } from "../../nara/base/random.ts";
+import { createRateLimit } from "../../nara/base/token-bucket.ts";
 import { withTarget } from "../../nara/events/quips.ts";
 import { topicsByCharacter } from "../../nara/events/social.ts";
 import { stamps } from "../../nara/events/social-reasons.ts";
 import { newestFirst } from "../../nara/events/sync-event.ts";
-import { type CharacterId, findCharacter } from "../../nara/identity/characters.ts";
 import { browserBadge } from "../../nara/identity/flair.ts";
+import { type CharacterId, findCharacter } from "../../nara/identity/looks.ts";
 import type { Nara } from "../../nara/nara.ts";
 import {
   canCall,

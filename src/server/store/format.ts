@@ -6,8 +6,7 @@
  */
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { errorMessage } from "../../nara/base/error-message.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { accept, errorMessage, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { type Store, tables } from "./store.ts";
 

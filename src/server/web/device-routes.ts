@@ -5,7 +5,7 @@ import type { Clock } from "../../nara/base/ports.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { recoveryCookiePath } from "../../shared/addresses.ts";
-import { erasedMarker } from "../../shared/erasure.ts";
+import { erasedMarker } from "../../shared/server-contract.ts";
 import { isErasedEntry, readWrappedSoul } from "../api/sync.ts";
 import { limits } from "../base/limits.ts";
 import { type Store, tables } from "../store/store.ts";

@@ -1,13 +1,13 @@
 /** Decides which `--public-url` values are old domains, and tells pages. The handover itself runs in the browser. */
 import { isIP } from "node:net";
 import { Hono } from "hono";
+import { escapeHtml } from "../../shared/escape-html.ts";
 import {
   type DomainChange,
   domainChangeMeta,
   domainChangePath,
   formatDomainChange,
-} from "../../shared/domain-change.ts";
-import { escapeHtml } from "../../shared/escape-html.ts";
+} from "../../shared/server-contract.ts";
 import { isInRanges, isPublic, loopbackRanges } from "../base/network-address.ts";
 import type { Options } from "../options/options.ts";
 import type { WebRoutes } from "./web-routes.ts";

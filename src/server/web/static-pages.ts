@@ -14,7 +14,7 @@ import { serveStatic } from "hono/serve-static";
 import { LRUCache } from "lru-cache";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { type View, viewAt } from "../../shared/addresses.ts";
-import { type DomainChange, handoverPath } from "../../shared/domain-change.ts";
+import { type DomainChange, handoverPath } from "../../shared/server-contract.ts";
 import { withDomainChange } from "./domain-change.ts";
 import { answerOembed, viewInPreview, withLinkPreview } from "./link-preview.ts";
 import { inPieces } from "./web-routes.ts";

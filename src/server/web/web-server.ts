@@ -9,9 +9,13 @@ import { messageBounds } from "../../adapters/plaza/mqtt-node.ts";
 import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
 import { copyText } from "../../nara/codec/json-reader.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
-import type { DomainChange } from "../../shared/domain-change.ts";
-import { type OperatorInfo, operatorPath } from "../../shared/operator.ts";
-import { type StrangerPolicy, strangerPolicyHeader } from "../../shared/stranger-policy.ts";
+import {
+  type DomainChange,
+  type OperatorInfo,
+  operatorPath,
+  type StrangerPolicy,
+  strangerPolicyHeader,
+} from "../../shared/server-contract.ts";
 import { maxFrameBytes } from "../../tunnel/frames.ts";
 import { firstVillage, noMeshReason, tunnelProtocol } from "../../tunnel/handshake.ts";
 import type { ServerContext } from "../base/context.ts";

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { sha256 } from "#sha256";
 import { auraOf } from "../../nara/identity/aura.ts";
-import { personalityOf } from "../../nara/identity/personality.ts";
+import { personalityOf } from "../../nara/identity/identity.ts";
 import { bindSoul, formatSoul } from "../../nara/identity/soul.ts";
 import { hexToOklch, type Oklch } from "../oklch.ts";
 import { type TokenName, tokensFromAura } from "../tokens.ts";

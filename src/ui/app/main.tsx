@@ -1,8 +1,8 @@
 /** Entry of the page: connects to the host and renders the page. */
 import { createRoot } from "solid-js";
 import { render } from "solid-js/web";
-import { handoverPath } from "../../shared/domain-change.ts";
-import { findInvitationCode, withDecodedHash } from "../../shared/invitation-code.ts";
+import { findInvitationCode, withDecodedHash } from "../../shared/addresses.ts";
+import { handoverPath } from "../../shared/server-contract.ts";
 import { ownWorker } from "../../worker/base/worker-names.ts";
 import { connectToHost } from "../../worker/page/connect.ts";
 import { createInstaller, isInAppBrowser, isIosApp } from "../base/installer.ts";

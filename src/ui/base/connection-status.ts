@@ -2,11 +2,10 @@
  * What the page shows about connectivity: who is online, and warnings about a silent worker, a lost connection
  * and a wrong clock.
  */
-
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { FriendView, NeighbourView, OnlineState, PlazaView } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
-import { parseBlockedReason } from "../../shared/operator.ts";
+import { parseBlockedReason } from "../../shared/server-contract.ts";
 import type { NaraClient } from "./nara-client.ts";
 
 /**

@@ -6,7 +6,7 @@
  */
 
 import * as v from "valibot";
-import { characters } from "../../nara/identity/characters.ts";
+import { characters } from "../../nara/identity/looks.ts";
 import type { Aura, NaraLooks, NeighbourView } from "../../nara/view/view.ts";
 import { browserBadge } from "./names.ts";
 import { type PageValues, parseJson } from "./page-values.ts";

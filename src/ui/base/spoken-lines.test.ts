@@ -6,7 +6,7 @@ import * as spanish from "../../locales/es/resident-lines.ts";
 import * as spanishScene from "../../locales/es/scene.ts";
 import { withTarget } from "../../nara/events/quips.ts";
 import { jokeKeyOfReason } from "../../nara/events/social-reasons.ts";
-import { characters } from "../../nara/identity/characters.ts";
+import { characters } from "../../nara/identity/looks.ts";
 import { createRecentLines, translatePostcard, withJoke } from "./spoken-lines.ts";
 
 const shownName = (name: string): string => (name === "salty-donut-996" ? "Ana $&" : name);

@@ -10,7 +10,7 @@ import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
 import { withTarget } from "../../nara/events/quips.ts";
-import type { CharacterId } from "../../nara/identity/characters.ts";
+import type { CharacterId } from "../../nara/identity/looks.ts";
 import type { Accountable, CarriedPostcard } from "../../nara/view/view.ts";
 import { keepTrying } from "../../shared/keep-trying.ts";
 import { jokeKeyOfIndex } from "../../worker/protocol.ts";

@@ -13,7 +13,7 @@ import type {
   TimelineEntry,
 } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
-import { createAvatarRandom } from "../../shared/creature/seeds.ts";
+import { createAvatarRandom } from "../../shared/creature/silhouette.ts";
 import { oklchToHex } from "../../shared/oklch.ts";
 import type { Settings } from "../../worker/protocol.ts";
 

@@ -1,8 +1,7 @@
 /** Runs one step of a handover. As a worker, it adds no cryptography to the scripts of the page. */
 import { after } from "../../adapters/clock.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
-import { errorMessage } from "../../nara/base/error-message.ts";
-import { refuse } from "../../nara/base/outcome.ts";
+import { errorMessage, refuse } from "../../nara/base/outcome.ts";
 import { recoveryCookiePath } from "../../shared/addresses.ts";
 import { fetchText } from "../base/own-server.ts";
 import { ownWorker } from "../base/worker-names.ts";

@@ -4,7 +4,7 @@ import { accept, refuse } from "../../nara/base/outcome.ts";
 import { english } from "../../nara/base/texts.ts";
 import { type Identity, mintIdentity } from "../../nara/identity/identity.ts";
 import { createRecord } from "../../nara/user-data/records.ts";
-import { handoverUrl, parseHandoverFragment } from "../../shared/domain-change.ts";
+import { handoverUrl, parseHandoverFragment } from "../../shared/server-contract.ts";
 import type { RestoreError } from "../storage/recovery-cookie.ts";
 import { parseSettings } from "../storage/settings.ts";
 import {

@@ -25,15 +25,15 @@ import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { decodeBase64, encodeBase64 } from "../../nara/codec/base64.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { fromUtf8, utf8, utf8Length } from "../../nara/codec/utf8.ts";
-import { identityOf } from "../../nara/identity/given-identity.ts";
-import { openWith, sealFor } from "../../nara/identity/hpke.ts";
+import { identityOf } from "../../nara/identity/identity.ts";
+import { openWith, sealFor } from "../../nara/identity/seal.ts";
 import { recordSchema, supersedes } from "../../nara/user-data/records.ts";
 import { isLocalKey } from "../../nara/user-data/user-data.ts";
 import {
   type DomainChange,
   handoverUrl,
   parseHandoverFragment,
-} from "../../shared/domain-change.ts";
+} from "../../shared/server-contract.ts";
 import { wholeNumber } from "../base/whole-number.ts";
 import { mergeStoredOutboxes, outboxKey } from "../hosted-nara/outbox.ts";
 import type { Database, DatabaseEntry } from "../storage/database.ts";

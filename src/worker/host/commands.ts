@@ -1,11 +1,14 @@
 /** How the host carries out each command of a page (commands.ts). */
-
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { auraOf } from "../../nara/identity/aura.ts";
-import { identityOf, renamedIdentity } from "../../nara/identity/given-identity.ts";
-import { type Identity, mintIdentity } from "../../nara/identity/identity.ts";
-import { unwrapSoul, wrapSoul } from "../../nara/identity/wrapped-soul.ts";
+import {
+  type Identity,
+  identityOf,
+  mintIdentity,
+  renamedIdentity,
+} from "../../nara/identity/identity.ts";
+import { unwrapSoul, wrapSoul } from "../../nara/identity/seal.ts";
 import { parseSnapshot } from "../../nara/services/user-data/backup.ts";
 import type { Details } from "../../nara/view/details.ts";
 import type {

@@ -3,18 +3,16 @@
  * on its key keeps two hosts from running it at the same time; a host that finds the lock taken
  * waits, and takes over when the other host ends.
  */
-
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock, Log, Random } from "../../nara/base/ports.ts";
+import { waitAtMost } from "../../nara/base/retry.ts";
 import type { CurrentTexts, Texts } from "../../nara/base/texts.ts";
-import { waitAtMost } from "../../nara/base/wait-at-most.ts";
-import { identityOf } from "../../nara/identity/given-identity.ts";
-import type { Identity } from "../../nara/identity/identity.ts";
+import { type Identity, identityOf } from "../../nara/identity/identity.ts";
 import { isGeneratedName } from "../../nara/identity/names.ts";
 import { inviterIn } from "../../nara/services/friends/invitation.ts";
 import type { NaraViewDelta } from "../../nara/view/view-parts.ts";
-import { parseBlockedReason } from "../../shared/operator.ts";
+import { parseBlockedReason } from "../../shared/server-contract.ts";
 import type { Locks } from "../base/locks.ts";
 import { createWorkQueue } from "../base/work-queue.ts";
 import { villageOf } from "../base/worker-names.ts";

@@ -6,7 +6,7 @@ import { createSystemRandom } from "../../adapters/random.ts";
 import { createServerTime, fetchTime } from "../../adapters/server-time.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { recoveryCookiePath } from "../../shared/addresses.ts";
-import { strangerPolicyHeader } from "../../shared/stranger-policy.ts";
+import { strangerPolicyHeader } from "../../shared/server-contract.ts";
 import { chooseLocks, createOpenLocks, type Locks } from "../base/locks.ts";
 import { fetchText, hasServer } from "../base/own-server.ts";
 import { ownWorker } from "../base/worker-names.ts";

@@ -1,14 +1,13 @@
 /**
  * What a host needs of a nara, the settings and addresses that it starts with, and how changed settings are applied.
  */
-
 import { parsePlazaUrl } from "../../adapters/plaza/plaza-url.ts";
 import { socketUrl } from "../../adapters/server-connection.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { ApiError, ServerApi } from "../../nara/base/server-api.ts";
 import { type Texts, withDetail } from "../../nara/base/texts.ts";
+import type { MemoryProfile } from "../../nara/identity/host.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
-import type { MemoryProfile } from "../../nara/identity/memory-mode.ts";
 import type { Nara, NaraParts } from "../../nara/nara.ts";
 import { hasServer } from "../base/own-server.ts";
 import { chosenMemory, type SettingName, type Settings } from "../storage/settings.ts";

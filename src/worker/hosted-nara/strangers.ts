@@ -7,7 +7,7 @@ import {
   defaultStrangerPolicy,
   parseStrangerPolicy,
   type StrangerPolicy,
-} from "../../shared/stranger-policy.ts";
+} from "../../shared/server-contract.ts";
 import type { KeyValues } from "../storage/database.ts";
 
 export interface PolicyTracker {

@@ -1,5 +1,4 @@
 /** The part of the service worker that shows what the server has pushed, and opens it after a tap. */
-
 import { createSystemClock } from "../../adapters/clock.ts";
 import { notifications as en } from "../../locales/en/notifications.ts";
 import { notifications as es } from "../../locales/es/notifications.ts";
@@ -11,7 +10,7 @@ import { indexConversations } from "../../nara/services/friends/conversations.ts
 import type { NaraCard } from "../../nara/services/friends/mail.ts";
 import { createUserData } from "../../nara/user-data/user-data.ts";
 import { addressOf } from "../../shared/addresses.ts";
-import type { PushPayload } from "../../shared/push.ts";
+import type { PushPayload } from "../../shared/server-contract.ts";
 import { numberedName, shortName } from "../../shared/short-name.ts";
 import { ownWorker } from "../base/worker-names.ts";
 import { createIndexedDbValues, type Database } from "../storage/database.ts";

@@ -1,6 +1,5 @@
 /** Exports remembered events to a file, and imports them from one. */
-import { errorMessage } from "../../nara/base/error-message.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { accept, errorMessage, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { type Texts, withDetail } from "../../nara/base/texts.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";

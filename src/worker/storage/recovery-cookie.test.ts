@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { createSystemRandom } from "../../adapters/random.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
-import { wrapSoul } from "../../nara/identity/wrapped-soul.ts";
+import { wrapSoul } from "../../nara/identity/seal.ts";
 import type { SyncState } from "../../nara/services/user-data/sync.ts";
-import { blockedReason } from "../../shared/operator.ts";
+import { blockedReason } from "../../shared/server-contract.ts";
 import {
   accepted,
   ask,

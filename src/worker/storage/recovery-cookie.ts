@@ -3,14 +3,15 @@
  * server can read and write it (src/server/web/device-routes.ts). Requests are serialised, so a slow
  * renewal cannot undo a later deletion.
  */
+
 import * as v from "valibot";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock, Log, Random } from "../../nara/base/ports.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
-import { unwrapSoul } from "../../nara/identity/wrapped-soul.ts";
+import { unwrapSoul } from "../../nara/identity/seal.ts";
 import type { SyncState, SyncView } from "../../nara/services/user-data/sync.ts";
-import { erasedMarker } from "../../shared/erasure.ts";
+import { erasedMarker } from "../../shared/server-contract.ts";
 import type { TextResponse } from "../base/own-server.ts";
 import { createWorkQueue } from "../base/work-queue.ts";
 import type { HostedNara } from "../hosted-nara/hosted-nara.ts";

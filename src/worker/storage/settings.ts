@@ -7,12 +7,13 @@
 
 import * as v from "valibot";
 import { maxStringBytes } from "../../nara/base/limits.ts";
-import { maxMemoryEvents, minMemoryEvents } from "../../nara/identity/memory-bounds.ts";
 import {
   type MemoryProfile,
+  maxMemoryEvents,
   memoryModeForRam,
   memoryProfile,
-} from "../../nara/identity/memory-mode.ts";
+  minMemoryEvents,
+} from "../../nara/identity/host.ts";
 import { type TransportChoice, transportChoices } from "../../nara/mesh/transport-mode.ts";
 import { wholeNumber } from "../base/whole-number.ts";
 

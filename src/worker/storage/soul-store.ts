@@ -8,8 +8,7 @@ import * as v from "valibot";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Random } from "../../nara/base/ports.ts";
 import type { CurrentTexts, Texts } from "../../nara/base/texts.ts";
-import { identityOf } from "../../nara/identity/given-identity.ts";
-import { type Identity, mintIdentity } from "../../nara/identity/identity.ts";
+import { type Identity, identityOf, mintIdentity } from "../../nara/identity/identity.ts";
 import { parseSettings, type Settings } from "./settings.ts";
 import { type HostStorage, namedSoul, soulKey } from "./storage.ts";
 

@@ -9,10 +9,11 @@
  * It never polls. It compares the stored soul with the one that it has seen before each write, and when
  * `check` is called. It never overwrites a soul that it has not seen.
  */
+
 import * as v from "valibot";
-import type { DeviceStore } from "../../nara/base/device-store.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
-import { identityOf } from "../../nara/identity/given-identity.ts";
+import type { DeviceStore } from "../../nara/base/ports.ts";
+import { identityOf } from "../../nara/identity/identity.ts";
 import type { Database, DatabaseEntry, KeyValues } from "./database.ts";
 
 /**

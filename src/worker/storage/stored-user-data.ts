@@ -1,10 +1,10 @@
 /** The user data of naras that are not running: to describe them, before a rename, after an erasure, and to migrate version 0.2. */
+
 import * as v from "valibot";
 import type { Outcome } from "../../nara/base/outcome.ts";
 import type { Clock, Log } from "../../nara/base/ports.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
-import { identityOf } from "../../nara/identity/given-identity.ts";
-import type { Identity } from "../../nara/identity/identity.ts";
+import { type Identity, identityOf } from "../../nara/identity/identity.ts";
 import { openManners } from "../../nara/identity/manners.ts";
 import { friendships } from "../../nara/services/friends/contacts.ts";
 import { type Souvenir, souvenirSchema, souvenirs } from "../../nara/services/user-data/album.ts";

@@ -4,7 +4,7 @@ import type { DropReason } from "../../base/drops.ts";
 import type { MeshRequest, MeshResponse } from "../../base/mesh-transport.ts";
 import type { Outcome } from "../../base/outcome.ts";
 import type { Clock, Crypto, KeyPair, Ports, Random } from "../../base/ports.ts";
-import { waitAtMost } from "../../base/wait-at-most.ts";
+import { waitAtMost } from "../../base/retry.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
 import type { Ledger } from "../../ledger/ledger-types.ts";
 import type { Clout } from "../../projections/clout.ts";

@@ -2,17 +2,16 @@
  * `/api/events/import`: the owner sends events from a backup, signed with the key of this nara. All answers
  * are unsigned JSON, also refusals (mesh-runtime-checkpoints §1).
  */
-import { createBoundedSet } from "../../base/bounded-set.ts";
+import { createBoundedSet } from "../../base/bounded-map.ts";
 import { isSuspicious } from "../../base/drops.ts";
 import { maxBatchBytes, maxFrameBytes } from "../../base/limits.ts";
 import type { MeshResponse } from "../../base/mesh-transport.ts";
 import { nsOfS } from "../../base/nanoseconds.ts";
 import { accept, type Outcome } from "../../base/outcome.ts";
 import type { SignatureClaim } from "../../base/ports.ts";
-import { createRateLimit } from "../../base/rate-limit.ts";
-import { encodeBase64 } from "../../codec/base64.ts";
-import { base64ErrorIndex } from "../../codec/base64-error.ts";
-import { goDuration } from "../../codec/go-duration.ts";
+import { createRateLimit } from "../../base/token-bucket.ts";
+import { base64ErrorIndex, encodeBase64 } from "../../codec/base64.ts";
+import { goDuration } from "../../codec/go-time.ts";
 import { bool, int64, omitEmpty, safeInt, struct, text } from "../../codec/go-types.ts";
 import type { JsonRefusal } from "../../codec/json-reader.ts";
 import {

@@ -11,8 +11,8 @@
 import type { DropReason } from "../../base/drops.ts";
 import { nsPerS } from "../../base/nanoseconds.ts";
 import { accept, type Outcome } from "../../base/outcome.ts";
-import { createRateLimit } from "../../base/rate-limit.ts";
 import { isTrustedTier, trustTiers } from "../../base/tiers.ts";
+import { createRateLimit } from "../../base/token-bucket.ts";
 import { latestCheckpointOf, provenOnly } from "../../ledger/queries.ts";
 import { provenOnlineMs } from "../../life/fold.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";

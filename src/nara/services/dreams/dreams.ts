@@ -7,11 +7,10 @@
 import * as v from "valibot";
 import { accept, type Outcome } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
+import { waitAtMost } from "../../base/retry.ts";
 import { parseJsonAs } from "../../base/schemas.ts";
-import { waitAtMost } from "../../base/wait-at-most.ts";
 import { sha256Hex } from "../../codec/sha256.ts";
-import { characterName, findCharacter } from "../../identity/characters.ts";
-import type { Aura } from "../../identity/looks.ts";
+import { type Aura, characterName, findCharacter } from "../../identity/looks.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
 import { type ServiceContext, service } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";

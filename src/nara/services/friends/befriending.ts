@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { msOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
-import { waitAtMost } from "../../base/wait-at-most.ts";
+import { waitAtMost } from "../../base/retry.ts";
 import { browserBadge } from "../../identity/flair.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";

@@ -7,9 +7,8 @@ import { keySchema, parseJsonAs, timeSchema, tokenSchema } from "../../base/sche
 import { apiLimits, type Notice } from "../../base/server-api.ts";
 import { struct, text } from "../../codec/go-types.ts";
 import { plazaLimits } from "../../codec/json-reader.ts";
-import { cleanText, cutText } from "../../codec/written-text.ts";
+import { cleanNickname, cleanText, cutText } from "../../codec/written-text.ts";
 import { isValidPeerName } from "../../identity/names.ts";
-import { cleanNickname } from "../../identity/nickname.ts";
 import { meshRequest } from "../../runtime/message-patterns.ts";
 import { dreamPictureSchema } from "../../user-data/dream-picture.ts";
 import { letterLimit } from "./limits.ts";

@@ -11,12 +11,12 @@
 import { msOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
-import { shuffled } from "../../base/shuffled.ts";
+import { shuffled } from "../../base/random.ts";
 import { isTrustedTier } from "../../base/tiers.ts";
 import { isEvidence, social } from "../../events/social.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
+import type { MemoryProfile } from "../../identity/host.ts";
 import type { OnlineState } from "../../identity/looks.ts";
-import type { MemoryProfile } from "../../identity/memory-mode.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
 import type { ZineExchange } from "../../mesh/endpoints/endpoint.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";

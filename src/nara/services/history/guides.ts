@@ -5,12 +5,11 @@
  * Most of those naras have left long ago, and their lives do not change. So only one guide is asked for all of
  * them, and only once. All other questions are about those that were seen lately.
  */
-
 import type { Guide } from "../../base/mesh-transport.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import { accept } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
-import { shuffled } from "../../base/shuffled.ts";
+import { shuffled } from "../../base/random.ts";
 import { acquaintancesAnswer } from "../../mesh/endpoints/resident-endpoints.ts";
 import { forward, type Service, type ServiceContext, service } from "../../runtime/service.ts";
 import { type Acquaintance, medianEntries, pinAcquaintance } from "../../trust/acquaintances.ts";

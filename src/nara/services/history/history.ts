@@ -15,9 +15,9 @@
  * the latest events.
  */
 import { accept } from "../../base/outcome.ts";
-import { shuffled } from "../../base/shuffled.ts";
+import { shuffled } from "../../base/random.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
-import type { MemoryProfile } from "../../identity/memory-mode.ts";
+import type { MemoryProfile } from "../../identity/host.ts";
 import {
   isOnline,
   type Neighbour,

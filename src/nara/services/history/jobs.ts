@@ -3,7 +3,7 @@
  * reference (docs/reference/protocol/presence-and-life.md §3; mesh-runtime-checkpoints.md §5, Boot sync).
  */
 import { eventKinds } from "../../events/sync-event.ts";
-import type { MemoryMode } from "../../identity/memory-mode.ts";
+import type { MemoryMode } from "../../identity/host.ts";
 import { withoutEvidence } from "../../sync/event-filter.ts";
 import type { PullBudget, PullJob } from "./pull.ts";
 

@@ -13,7 +13,7 @@
  * | following | the present value | never. A newborn begins here |
  */
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
-import { waitAtMost } from "../../base/wait-at-most.ts";
+import { waitAtMost } from "../../base/retry.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { canCall, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";

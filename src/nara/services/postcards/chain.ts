@@ -11,9 +11,8 @@
  */
 import { createGrowingHash, sha256 } from "#sha256";
 import type { Crypto, KeyPair, SignatureClaim } from "../../base/ports.ts";
-import { decodeBase64, encodeBase64 } from "../../codec/base64.ts";
-import { base64ErrorIndex } from "../../codec/base64-error.ts";
-import { goString } from "../../codec/go-json.ts";
+import { base64ErrorIndex, decodeBase64, encodeBase64 } from "../../codec/base64.ts";
+import { goString } from "../../codec/go-format.ts";
 import { encodeGo, list, struct, text, type ValueOf } from "../../codec/go-types.ts";
 import { utf8 } from "../../codec/utf8.ts";
 import { stamps } from "../../events/social-reasons.ts";

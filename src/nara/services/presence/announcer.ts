@@ -5,11 +5,10 @@
  * If others see no liveness evidence for 300 s, they call the nara MISSING, and count its next newspaper as a
  * restart. So a nara that nobody can ping sends evidence regularly (§5; docs/explanation/trust-and-life.md).
  */
-
 import type { DropReason } from "../../base/drops.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
-import { createRateLimit } from "../../base/rate-limit.ts";
+import { createRateLimit } from "../../base/token-bucket.ts";
 import { chau, chauPayload, heyThere, heyTherePayload } from "../../events/presence.ts";
 import { evidencePayload, social } from "../../events/social.ts";
 import { encodeSyncEvent } from "../../events/sync-event.ts";

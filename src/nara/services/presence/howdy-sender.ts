@@ -3,8 +3,8 @@
  * (docs/reference/protocol/presence-and-life.md §2, Howdy).
  */
 import { newForMs } from "../../base/limits.ts";
-import { pick } from "../../base/pick.ts";
-import { createRateLimit } from "../../base/rate-limit.ts";
+import { pick } from "../../base/random.ts";
+import { createRateLimit } from "../../base/token-bucket.ts";
 import { lifeRecordOf } from "../../neighbours/life-record.ts";
 import { hasToldStatus, type Neighbour } from "../../neighbours/neighbour.ts";
 import { chooseNeighbours, type Howdy, neighboursThatFit } from "./howdy.ts";

@@ -8,8 +8,15 @@
 import type { DropReason } from "../../base/drops.ts";
 import { maxFieldBytes } from "../../base/limits.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
-import { convertedType } from "../../codec/converted-type.ts";
-import { decodeGo, encodeGo, list, safeInt, struct, text } from "../../codec/go-types.ts";
+import {
+  convertedType,
+  decodeGo,
+  encodeGo,
+  list,
+  safeInt,
+  struct,
+  text,
+} from "../../codec/go-types.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import { type LifeRecord, lifeRecordType } from "../../neighbours/life-record.ts";

@@ -3,11 +3,10 @@
  * Signed events are in the lives already when they arrive here. Howdys and newspapers have no date, so they are
  * only contacts.
  */
-
 import { setNewest } from "../../base/bounded-map.ts";
 import type { DropReason } from "../../base/drops.ts";
 import { msOf } from "../../base/nanoseconds.ts";
-import { createRateLimit } from "../../base/rate-limit.ts";
+import { createRateLimit } from "../../base/token-bucket.ts";
 import { chau, heyThere } from "../../events/presence.ts";
 import { isEvidence, social } from "../../events/social.ts";
 import { oldestFirst, type SyncEvent, type SyncEventOf } from "../../events/sync-event.ts";

@@ -1,5 +1,4 @@
 /** The state of this nara, and the Status that it sends in howdys and newspapers. */
-
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import type { Clock } from "../../base/ports.ts";
 import { auraOf } from "../../identity/aura.ts";
@@ -12,11 +11,10 @@ import {
   monthAt,
 } from "../../identity/barrio.ts";
 import { flairOf } from "../../identity/flair.ts";
-import type { HostFigures, HostInfo } from "../../identity/host.ts";
+import type { HostFigures, HostInfo, MemoryProfile } from "../../identity/host.ts";
 import type { Identity } from "../../identity/identity.ts";
 import type { Aura, Barrio } from "../../identity/looks.ts";
 import { isQuiet, type Manners } from "../../identity/manners.ts";
-import type { MemoryProfile } from "../../identity/memory-mode.ts";
 import type { Life } from "../../life/lives.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";
 import {

@@ -4,7 +4,7 @@
  * plaza may have lost its chau, so others are asked for it.
  */
 import { msOf } from "../../base/nanoseconds.ts";
-import { createRateLimit } from "../../base/rate-limit.ts";
+import { createRateLimit } from "../../base/token-bucket.ts";
 import { ping } from "../../events/ping.ts";
 import { isAbsent, provenOnlineMs } from "../../life/fold.ts";
 import { canCall, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";

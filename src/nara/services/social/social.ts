@@ -12,7 +12,7 @@ import { setNewest } from "../../base/bounded-map.ts";
 import { teaseCooldownS } from "../../base/limits.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
-import { createRateLimit } from "../../base/rate-limit.ts";
+import { createRateLimit } from "../../base/token-bucket.ts";
 import { hasQuips, quip, type TeaseReason } from "../../events/quips.ts";
 import {
   ownersTeasePayload,

@@ -2,12 +2,11 @@
  * Decides whether a nara teases another one, and why. The first reason that applies is used
  * (docs/reference/protocol/presence-and-life.md §7; docs/reference/protocol/tables/tease-reasons.json).
  */
-
 import { teaseCooldownS } from "../../base/limits.ts";
+import { hash64 } from "../../codec/hash-id.ts";
 import { utf8 } from "../../codec/utf8.ts";
 import type { TeaseReason } from "../../events/quips.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
-import { hash64 } from "../../identity/hash64.ts";
 import type { OnlineState, Personality } from "../../identity/looks.ts";
 
 /** What is known about the neighbour that was just seen. Times are Unix seconds. */

@@ -12,11 +12,17 @@
  *
  * Format: docs/reference/protocol/mesh-runtime-checkpoints.md §4. Stricter rules: docs/reference/differences.md, Stash.
  */
-
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
-import { bytes } from "../../codec/go-bytes.ts";
-import { bool, omitEmpty, safeInt, struct, text, type ValueOf } from "../../codec/go-types.ts";
+import {
+  bool,
+  bytes,
+  omitEmpty,
+  safeInt,
+  struct,
+  text,
+  type ValueOf,
+} from "../../codec/go-types.ts";
 import { type JsonLimits, plazaLimits } from "../../codec/json-reader.ts";
 import { nonceLength, type Sealed } from "../../identity/seal.ts";
 import { drop, proceed } from "../../runtime/behaviour.ts";

@@ -14,12 +14,11 @@
  * Sources: docs/reference/protocol/mesh-runtime-checkpoints.md §4;
  * docs/reference/differences.md, Stash.
  */
-
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { accept } from "../../base/outcome.ts";
 import { chau, heyThere } from "../../events/presence.ts";
 import { social } from "../../events/social.ts";
-import type { MemoryProfile } from "../../identity/memory-mode.ts";
+import type { MemoryProfile } from "../../identity/host.ts";
 import { type Neighbours, reachableNeighbours } from "../../neighbours/neighbour.ts";
 import type { StashFigures } from "../../neighbours/status.ts";
 import { type Message, namePrefix } from "../../runtime/behaviour.ts";

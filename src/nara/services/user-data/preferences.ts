@@ -1,8 +1,8 @@
 /** The user's nickname and preferences. Each is its own record, so changes from two devices merge. */
 import * as v from "valibot";
 import { quietHoursSchema } from "../../base/schemas.ts";
+import { cleanNickname } from "../../codec/written-text.ts";
 import type { Manners } from "../../identity/manners.ts";
-import { cleanNickname } from "../../identity/nickname.ts";
 import { service } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";

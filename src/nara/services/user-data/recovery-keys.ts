@@ -11,7 +11,7 @@ import { accept } from "../../base/outcome.ts";
 import { sha256Hex } from "../../codec/sha256.ts";
 import { utf8 } from "../../codec/utf8.ts";
 import type { Identity } from "../../identity/identity.ts";
-import { wrapSoul } from "../../identity/wrapped-soul.ts";
+import { wrapSoul } from "../../identity/seal.ts";
 import { service } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";

@@ -6,7 +6,7 @@ import * as v from "valibot";
 import { msOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
-import { waitAtMost } from "../../base/wait-at-most.ts";
+import { waitAtMost } from "../../base/retry.ts";
 import type { TextCipher } from "../../identity/seal.ts";
 import { createBackgroundTask } from "../../runtime/background-task.ts";
 import { service } from "../../runtime/service.ts";

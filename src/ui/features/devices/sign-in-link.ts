@@ -10,7 +10,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { Outcome } from "../../../nara/base/outcome.ts";
 import { addressOf } from "../../../shared/addresses.ts";
-import { erasedMarker } from "../../../shared/erasure.ts";
+import { erasedMarker } from "../../../shared/server-contract.ts";
 import { fetchText, type TextResponse } from "../../../worker/base/own-server.ts";
 import { waitForPendingUpdate } from "../../../worker/page/app-updates.ts";
 import type { CommandResults } from "../../../worker/protocol.ts";

@@ -3,8 +3,7 @@
 import { useLocation } from "@solidjs/router";
 import { createEffect, createSignal, For, onCleanup, Show } from "solid-js";
 import type { FriendsView, InvitationView } from "../../../nara/view/view.ts";
-import { addressOf } from "../../../shared/addresses.ts";
-import { findInvitationCode } from "../../../shared/invitation-code.ts";
+import { addressOf, findInvitationCode } from "../../../shared/addresses.ts";
 import { askNara } from "../../base/ask-nara.ts";
 import { subjectOf } from "../../base/friend-names.ts";
 import { Link, linkTo, useViews } from "../../base/navigation.tsx";

@@ -1,14 +1,13 @@
 /** The part of a change of domain that every page has. It loads the rest (handover.tsx) on demand. */
-
 import { createSignal, type JSX, Show } from "solid-js";
 import type { Language } from "../../../locales/languages.ts";
+import { keepTrying } from "../../../shared/keep-trying.ts";
 import {
   type DomainChange,
   domainChangePath,
   handoverUrl,
   parseDomainChange,
-} from "../../../shared/domain-change.ts";
-import { keepTrying } from "../../../shared/keep-trying.ts";
+} from "../../../shared/server-contract.ts";
 import { fetchText, hasServer } from "../../../worker/base/own-server.ts";
 import { usePage } from "../../base/page-context.ts";
 import { createSessionValues } from "../../base/page-values.ts";

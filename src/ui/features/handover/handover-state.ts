@@ -3,7 +3,7 @@ import {
   type DomainChange,
   domainChangeMeta,
   parseDomainChange,
-} from "../../../shared/domain-change.ts";
+} from "../../../shared/server-contract.ts";
 
 /** Page value at the current origin: the id of the nara that has arrived beside another one. */
 export const conflictValue = "handover-conflict";

@@ -9,7 +9,7 @@ import { render } from "solid-js/web";
 import { handover as en } from "../../../locales/en/handover.ts";
 import { handover as es } from "../../../locales/es/handover.ts";
 import type { Language } from "../../../locales/languages.ts";
-import { handoverUrl, parseHandoverFragment } from "../../../shared/domain-change.ts";
+import { handoverUrl, parseHandoverFragment } from "../../../shared/server-contract.ts";
 import { shortName } from "../../../shared/short-name.ts";
 import { type HandoverStep, runHandoverStep } from "../../../worker/handover/run-step.ts";
 import { isIosApp } from "../../base/installer.ts";

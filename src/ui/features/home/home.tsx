@@ -1,6 +1,6 @@
 /** The home page: my nara in its landscape, its aura and clout, and the diary. */
 import { createEffect, createMemo, createSignal, For, onCleanup, Show } from "solid-js";
-import { parseBlockedReason } from "../../../shared/operator.ts";
+import { parseBlockedReason } from "../../../shared/server-contract.ts";
 import { isLeftOnPurpose, offlineText, troublesOf } from "../../base/connection-status.ts";
 import { HoodLink, Link, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";

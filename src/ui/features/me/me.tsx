@@ -2,7 +2,7 @@
 
 import { createResource, For, Show } from "solid-js";
 import { buzzLevel } from "../../../locales/formats.ts";
-import { type OperatorInfo, operatorPath } from "../../../shared/operator.ts";
+import { type OperatorInfo, operatorPath } from "../../../shared/server-contract.ts";
 import { fetchText, hasServer } from "../../../worker/base/own-server.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";

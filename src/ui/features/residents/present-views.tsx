@@ -1,7 +1,7 @@
 /** Presents and stories: at the door on Home, on a resident's profile, and in the album. */
 import { createMemo, createSignal, For, Show } from "solid-js";
 import { withTarget } from "../../../nara/events/quips.ts";
-import type { CharacterId } from "../../../nara/identity/characters.ts";
+import type { CharacterId } from "../../../nara/identity/looks.ts";
 import type { CharacterView, StoryPart } from "../../../nara/services/acquaintances.ts";
 import { usePage } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";

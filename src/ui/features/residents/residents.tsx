@@ -4,7 +4,7 @@
  */
 import { type Component, createEffect, createMemo, Show } from "solid-js";
 import type { Language } from "../../../locales/languages.ts";
-import type { CharacterId } from "../../../nara/identity/characters.ts";
+import type { CharacterId } from "../../../nara/identity/looks.ts";
 import { shownOnline } from "../../base/connection-status.ts";
 import { usePage } from "../../base/page-context.ts";
 import { createPageInSight } from "../../base/page-visibility.ts";

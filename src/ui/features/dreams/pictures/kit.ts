@@ -3,14 +3,13 @@
  * top left. Shapes are flat unless they are inside {@link outlined}: by convention the subject has
  * outlines, and the background has none.
  */
-
 import {
   type CreatureLooks,
   drawCreature,
   measureCreature,
 } from "../../../../shared/creature/drawing.ts";
 import type { Mood } from "../../../../shared/creature/face.ts";
-import { createAvatarRandom } from "../../../../shared/creature/seeds.ts";
+import { createAvatarRandom } from "../../../../shared/creature/silhouette.ts";
 
 /** SVG elements, from back to front. Lists may be nested, and `undefined` draws nothing. */
 export type Markup = string | undefined | readonly Markup[];

@@ -1,6 +1,13 @@
-/** A copy of `items` in random order. Every order is equally likely. */
+/** Random choices from the injected source of randomness. */
 import type { Random } from "./ports.ts";
 
+/** One of the items, at random. Undefined if there are none. */
+export const pick = <Item>(
+  items: readonly Item[],
+  random: Pick<Random, "fraction">,
+): Item | undefined => items[Math.floor(random.fraction() * items.length)];
+
+/** A copy of `items` in random order. Every order is equally likely. */
 export function shuffled<Item>(
   items: readonly Item[],
   { fraction }: Pick<Random, "fraction">,

@@ -2,7 +2,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { createTextHasher } from "./text-hasher.ts";
+import { createTextHasher } from "./sha256.ts";
 import { utf8 } from "./utf8.ts";
 
 test("one hasher gives the right digest for texts of any length and script", () => {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
-import { createRateLimit } from "./rate-limit.ts";
+import { createRateLimit, perMinute, TokenBucket } from "./token-bucket.ts";
 
 test("each key has its own allowance, refilled over a minute", async () => {
   const clock = createVirtualClock();
@@ -22,13 +22,17 @@ test("when there are too many keys, the least recently used one is forgotten", (
   expect(allow("alice", 1)).toBe(true);
 });
 
-test("a call that costs more than is left is allowed, and the next one waits longer", async () => {
+test("a bucket refuses more than it contains, and loses nothing by that", () => {
+  const bucket = new TokenBucket({ perSecond: 1, burst: 10 }, createVirtualClock());
+  expect([6, 6, 4, 1].map((amount) => bucket.take(amount))).toEqual([true, false, true, false]);
+});
+
+test("a debt is repaid before the next token is available", async () => {
   const clock = createVirtualClock();
-  const allow = createRateLimit(clock, 10);
-  expect(allow("alice", 6, 12)).toBe(true);
-  expect(allow("alice", 6)).toBe(false);
+  const bucket = new TokenBucket(perMinute(6), clock);
+  bucket.charge(12);
   await clock.pass({ seconds: 60 });
-  expect(allow("alice", 6)).toBe(false);
-  await clock.pass({ seconds: 20 });
-  expect(allow("alice", 6)).toBe(true);
+  expect(bucket.take()).toBe(false);
+  await clock.pass({ seconds: 10 });
+  expect(bucket.take()).toBe(true);
 });

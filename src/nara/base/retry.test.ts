@@ -1,0 +1,35 @@
+import { expect, test } from "vitest";
+import { createVirtualClock } from "../testing/virtual-clock.ts";
+import { backoffMs, type RetryOptions, retry } from "./retry.ts";
+
+const backoff = { firstMs: 1000, maxMs: 5000 };
+
+/** Retries for a minute. Only the attempt with the number `succeedsAt` succeeds. */
+async function run(options: Partial<RetryOptions>, succeedsAt?: number) {
+  const clock = createVirtualClock();
+  const startMs = clock.monotonicMs();
+  const attemptsMs: number[] = [];
+  const attempt = async () => attemptsMs.push(clock.monotonicMs() - startMs) === succeedsAt;
+  const result = retry(attempt, { ...backoff, clock, ...options });
+  await clock.pass({ seconds: 60 });
+  return { succeeded: await result, attemptsMs };
+}
+
+test("the delay doubles up to its maximum, until an attempt succeeds", async () => {
+  expect(await run({}, 5)).toEqual({ succeeded: true, attemptsMs: [0, 1000, 3000, 7000, 12_000] });
+});
+
+test("it gives up after the last retry", async () => {
+  expect(await run({ maxRetries: 2 })).toEqual({ succeeded: false, attemptsMs: [0, 1000, 3000] });
+});
+
+test("no attempt follows a cancellation during the delay", async () => {
+  let checks = 0;
+  const isCancelled = () => ++checks > 1;
+  expect(await run({ isCancelled })).toEqual({ succeeded: false, attemptsMs: [0] });
+});
+
+test("jitter never exceeds the maximum, however many retries were made", () => {
+  expect(backoffMs(backoff, 5000, { fraction: () => 0 })).toBe(2500);
+  expect(backoffMs(backoff, 5000, { fraction: () => 1 })).toBe(5000);
+});
