@@ -55,7 +55,9 @@ export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<L
     isReadOnly: () => false,
     looks: () => ({ nickname: "", aura: { primary: "#336699", secondary: "#996633" } }),
   });
-  const running = [sync, friends, createNotifications()].map((service) => service.setup(context));
+  const running = [sync, friends, createNotifications()].map((service) =>
+    service.setup(context, {} as never),
+  );
   for (const service of running) await service.start?.();
   return {
     publicKey,

@@ -7,9 +7,12 @@ import type { KeyPair, Ports } from "./base/ports.ts";
 import type { CreateEndpoint, MeshNeighbour } from "./mesh/endpoints/endpoint.ts";
 import { createMeshRouter } from "./mesh/router.ts";
 import { createWorkBudget, type WorkBudget } from "./mesh/work-budget.ts";
-import type { ChangeableSettings, NaraServices } from "./nara-services.ts";
+import type { NaraServices } from "./nara-services.ts";
 import type { Neighbour } from "./neighbours/neighbour.ts";
 import type { Runtime } from "./runtime/runtime.ts";
+import type { NaraSettings } from "./runtime/settings.ts";
+import { coordinatesService } from "./services/coordinates.ts";
+import { presenceService } from "./services/presence/presence.ts";
 import { listAcquaintances } from "./trust/acquaintances.ts";
 import type { WebApi } from "./web-api/web-api.ts";
 
@@ -32,7 +35,7 @@ export interface NaraRequestsParts {
   readonly keyPair: KeyPair;
   readonly runtime: Runtime;
   readonly services: NaraServices;
-  readonly settings: ChangeableSettings;
+  readonly settings: NaraSettings;
   /** See `NaraParts`. */
   readonly extraEndpoints: readonly CreateEndpoint[] | undefined;
   /** Looks up the key of a nara, if it is unknown. */
@@ -49,7 +52,9 @@ export interface NaraRequests {
 
 export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
   const { ports, keyPair, runtime, services, settings, lookUpKey } = parts;
-  const { presence, postcards, coordinates, gossip } = services;
+  const { postcards, gossip } = services;
+  const presence = runtime.apiOf(presenceService);
+  const coordinates = runtime.apiOf(coordinatesService);
   const { mesh, keyring, ledger, projections, intake } = runtime;
   const workBudget = createWorkBudget({
     clock: ports.clock,

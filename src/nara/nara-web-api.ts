@@ -1,11 +1,13 @@
 /** Connects the web API to the services of a running nara. */
 import type { WebApiFactory } from "./nara-requests.ts";
+import { presenceService } from "./services/presence/presence.ts";
 import { createWebApi, type WebApiParts } from "./web-api/web-api.ts";
 
 export const createNaraWebApi: WebApiFactory = (nara, otherwise) => {
   const { ports, runtime, services, settings, workBudget } = nara;
   const { keyring, ledger, projections } = runtime;
-  const { presence, postcards, stash } = services;
+  const { postcards, stash } = services;
+  const presence = runtime.apiOf(presenceService);
   const parts: WebApiParts = {
     ...ports,
     workBudget,

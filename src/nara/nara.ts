@@ -6,29 +6,28 @@
  * nara.watch((delta) => show(delta));
  * nara.start();
  */
-
 import { type Outcome, refuse } from "./base/outcome.ts";
 import type { Cancel, DeviceStore, Ports } from "./base/ports.ts";
 import { alwaysEnglish, type CurrentTexts } from "./base/texts.ts";
 import { encodeBase64 } from "./codec/base64.ts";
 import { withKnownId } from "./events/sync-event.ts";
-import { type HostInfo, type MemoryProfile, memoryProfile, unknownHost } from "./identity/host.ts";
+import type { MemoryProfile } from "./identity/host.ts";
 import type { Identity } from "./identity/identity.ts";
-import { type Manners, openManners } from "./identity/manners.ts";
 import { createVault } from "./identity/seal.ts";
 import { trimInSteps } from "./ledger/ledger.ts";
 import type { CreateEndpoint } from "./mesh/endpoints/endpoint.ts";
 import { createKeyLookup } from "./mesh/resolve-key.ts";
-import { createTransport } from "./mesh/transport-mode.ts";
 import { createNaraRequests, type WebApiFactory } from "./nara-requests.ts";
-import { type ChangeableSettings, createNaraServices } from "./nara-services.ts";
+import { createNaraServices } from "./nara-services.ts";
 import { type Neighbour, reachableNeighbours } from "./neighbours/neighbour.ts";
 import { createRuntime, type Runtime } from "./runtime/runtime.ts";
 import type { Service } from "./runtime/service.ts";
 import { asMethods, joinTables } from "./runtime/service-api.ts";
-import type { CheckpointSchedule, Checkpoints } from "./services/checkpoints/checkpoints.ts";
+import { createSettings, type EarlierLife, type SettingsOptions } from "./runtime/settings.ts";
+import type { Checkpoints } from "./services/checkpoints/checkpoints.ts";
+import { coordinatesService } from "./services/coordinates.ts";
 import type { OwnClout } from "./services/own-clout/own-clout.ts";
-import type { EarlierLife } from "./services/presence/own-state.ts";
+import { presenceService } from "./services/presence/presence.ts";
 import type { ServiceCommands } from "./services/service-list.ts";
 import type { Stash } from "./services/stash/stash.ts";
 import type { MemoryOwner } from "./sync/dump.ts";
@@ -41,43 +40,19 @@ import type { WebApi } from "./web-api/web-api.ts";
 
 export type { WebApiFactory } from "./nara-requests.ts";
 
-export interface NaraParts {
+export interface NaraParts extends SettingsOptions {
   readonly identity: Identity;
   readonly ports: Ports;
   /** The language of the view and of refusals. The default is English. */
   readonly texts?: CurrentTexts;
-  /** How much the nara remembers at first. The default is `short`, which suits a page. */
-  readonly memory?: MemoryProfile;
-  /** The machine on which the nara runs. Without it, the Status says nothing about the machine. */
-  readonly host?: HostInfo;
-  /** The preferences until the user changes them. By default, the nara sends messages and publishes everything. */
-  readonly manners?: Manners;
-  /** The transport mode at first. The default is `auto`. */
-  readonly transport?: TransportChoice;
-  /** When the nara proposes checkpoints about itself. The default is `daily`. */
-  readonly checkpointSchedule?: CheckpointSchedule;
   /** Mesh endpoints that not every nara has, such as `residentEndpoints`. Pages do not load their code. */
   readonly extraEndpoints?: readonly CreateEndpoint[];
   /** Services besides those of services/service-list.ts, with their views and commands. */
   readonly extraServices?: readonly Service[];
-  /**
-   * Whether other naras may keep a note for this one (services/stash/stash.ts). By default, this is
-   * true unless its soul is new.
-   */
-  readonly mayHaveNote?: boolean;
   /** Persists the user data. Without it, the data is only in memory and in the synced copy. */
   readonly device?: DeviceStore | undefined;
-  /** Whether the server hides strangers. The nara then neither sends nor accepts friend requests. */
-  readonly hidesStrangers?: () => boolean;
   /** Turns the web API on from the start. It is off by default. */
   readonly webApi?: WebApiFactory;
-  /** From `Nara.life` of the same nara, if it lived elsewhere or was stopped for a while. */
-  readonly earlierLife?: EarlierLife | undefined;
-  /**
-   * Another device has opened the same soul later, so this nara must `stopWithoutChau`. Without
-   * this function, the nara ignores other devices.
-   */
-  readonly onReplaced?: () => void;
 }
 
 /** The commands of its services are methods too, for example `tease` and `play`. */
@@ -136,16 +111,9 @@ export interface Nara extends MemoryOwner, ServiceCommands {
 
 export function createNara(parts: NaraParts): Nara {
   const { identity, ports, texts = alwaysEnglish } = parts;
-  const settings: ChangeableSettings = {
-    memory: parts.memory ?? memoryProfile("short"),
-    manners: parts.manners ?? openManners,
-  };
+  const settings = createSettings(parts, identity, ports.mesh);
+  const { transport } = settings;
   const keyPair = ports.crypto.keyPair(identity.soul.seed);
-  const transport = createTransport({
-    chosen: parts.transport ?? "auto",
-    address: ports.mesh.address,
-    onAddressChange: ports.mesh.onChange,
-  });
   // The feed and the services need each other, so the feed gets its parts later.
   const feed = createViewFeed(() => ({
     identity,
@@ -175,23 +143,17 @@ export function createNara(parts: NaraParts): Nara {
     identity,
     ports,
     keyPair,
-    transport,
     settings,
     feed,
-    host: parts.host ?? unknownHost,
-    checkpointSchedule: parts.checkpointSchedule ?? "daily",
-    mayHaveNote: parts.mayHaveNote ?? !identity.isNewborn,
-    earlierLife: parts.earlierLife,
-    onReplaced: parts.onReplaced,
-    hidesStrangers: parts.hidesStrangers ?? (() => false),
+    apiOf: (service) => runtime.apiOf(service),
     extraServices: parts.extraServices ?? [],
   });
-  const { presence } = services;
 
   const lookUpKey = async (name: string): Promise<void> => {
     if (!settings.manners.readOnly) await findKey(name);
   };
-  const runtime = createRuntime({
+  const runtime: Runtime = createRuntime({
+    settings,
     vault: createVault(identity.soul.seed, ports.random),
     device: parts.device,
     ports,
@@ -203,7 +165,7 @@ export function createNara(parts: NaraParts): Nara {
     isReadOnly: () => settings.manners.readOnly,
     services: services.inOrder,
     surroundings: {
-      neighbours: presence.neighbours,
+      neighbours: () => presence.neighbours(),
       isQuiet: () => settings.manners.readOnly || presence.own.isQuiet(),
       addNote: feed.addNote,
     },
@@ -211,7 +173,7 @@ export function createNara(parts: NaraParts): Nara {
       if (!settings.manners.readOnly) presence.publishKeyFor(name);
       return presence.neighbour(name)?.status.id;
     },
-    patienceMsFor: presence.patienceMsFor,
+    patienceMsFor: (name) => presence.patienceMsFor(name),
     onViewChange: feed.serviceChanged,
     onPlaza: feed.plazaChanged,
     onDrop: feed.dropped,
@@ -220,6 +182,11 @@ export function createNara(parts: NaraParts): Nara {
     onMissingKey: (name) => void lookUpKey(name),
   });
   const { ledger, mesh } = runtime;
+  const presence = runtime.apiOf(presenceService);
+  presence.onOwnChange(feed.meChanged);
+  presence.onNeighbourChange(feed.neighbourChanged);
+  presence.onNeighbourForgotten(feed.neighbourGone);
+  services.connect();
   const findKey = createKeyLookup({
     ...mesh,
     keyring: runtime.keyring,
@@ -238,7 +205,7 @@ export function createNara(parts: NaraParts): Nara {
     lives: runtime.lives,
     trust: runtime.trust,
     arrivalOf: runtime.arrivalOf,
-    place: services.coordinates.place,
+    place: runtime.apiOf(coordinatesService).place,
     giver: identity,
     cloutOrder: services.ownClout.order,
     mesh,

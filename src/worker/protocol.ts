@@ -20,7 +20,7 @@
  */
 import type { Language } from "../locales/languages.ts";
 import type { Outcome } from "../nara/base/outcome.ts";
-import type { EarlierLife } from "../nara/services/presence/own-state.ts";
+import type { EarlierLife } from "../nara/runtime/settings.ts";
 import type { NaraView, NaraViewDelta } from "../nara/view/view-parts.ts";
 import type { CommandInputs, CommandName } from "./commands.ts";
 import type { KeptPostcard } from "./hosted-nara/outbox.ts";

@@ -132,7 +132,9 @@ describe("3. Service logic and implementation", () => {
   });
 
   test("declaring behaviours: an external protocol with payload and handler, and a local kind", () => {
-    expect(createScene().stash.service.behaviours.map(({ kind }) => kind)).toEqual([
+    const declared = createScene().stash.service.messages!;
+    const kinds = declared.flatMap(({ kind, answer }) => (answer ? [kind, answer.kind] : kind));
+    expect(kinds).toEqual([
       ...["stash:store", "stash:ack", "stash:request", "stash:response"],
       ...["stash:recovered", "stash-refresh"],
     ]);

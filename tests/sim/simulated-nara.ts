@@ -10,7 +10,7 @@ import type { MemoryProfile } from "../../src/nara/identity/host.ts";
 import type { Identity } from "../../src/nara/identity/identity.ts";
 import { residentEndpoints } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara, type Nara } from "../../src/nara/nara.ts";
-import type { CheckpointSchedule } from "../../src/nara/services/checkpoints/checkpoints.ts";
+import type { CheckpointSchedule } from "../../src/nara/runtime/settings.ts";
 import type { InMemoryMesh } from "../../src/nara/testing/in-memory-mesh.ts";
 import type { InMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
 import { createMachine, type Machine } from "../../src/nara/testing/machine.ts";

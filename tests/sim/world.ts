@@ -9,7 +9,7 @@ import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { type MemoryMode, memoryProfile } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
-import type { CheckpointSchedule } from "../../src/nara/services/checkpoints/checkpoints.ts";
+import type { CheckpointSchedule } from "../../src/nara/runtime/settings.ts";
 import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
 import { createInMemoryMesh, type InMemoryMesh } from "../../src/nara/testing/in-memory-mesh.ts";
 import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";

@@ -15,7 +15,7 @@ import { bindSoul } from "../../src/nara/identity/soul.ts";
 import type { CreateEndpoint } from "../../src/nara/mesh/endpoints/endpoint.ts";
 import { acquaintancesEndpoint } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara, type Nara, type NaraParts } from "../../src/nara/nara.ts";
-import type { CheckpointSchedule } from "../../src/nara/services/checkpoints/checkpoints.ts";
+import type { CheckpointSchedule } from "../../src/nara/runtime/settings.ts";
 import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
 import { createInMemoryMesh, type InMemoryMesh } from "../../src/nara/testing/in-memory-mesh.ts";
 import {

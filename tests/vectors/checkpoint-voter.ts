@@ -12,6 +12,7 @@ import { unknownLife } from "../../src/nara/life/fold.ts";
 import type { Neighbour } from "../../src/nara/neighbours/neighbour.ts";
 import { createRuntime, type Runtime } from "../../src/nara/runtime/runtime.ts";
 import { service } from "../../src/nara/runtime/service.ts";
+import { createSettings } from "../../src/nara/runtime/settings.ts";
 import {
   type Checkpoints,
   createCheckpoints,
@@ -24,6 +25,7 @@ import {
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
 import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
+import { mockIdentity } from "../../src/nara/testing/mock-runtime.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createVirtualClock, type VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import type { Signer } from "./signers.ts";
@@ -81,7 +83,8 @@ export async function createVoter(parts: {
     },
     keyPair: parts.keyPair,
     me: { name: who.name, id: who.id, publicKey: who.publicKey },
-    identity: { soulText: "", personality: { agreeableness: 50, sociability: 50, chill: 50 } },
+    identity: mockIdentity(who),
+    settings: createSettings({}, { isNewborn: false }, noMesh),
     capacity: 1000,
     services: [checkpoints.service, createListeningService()],
   });

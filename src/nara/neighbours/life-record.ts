@@ -57,6 +57,13 @@ export interface RoundTrip {
   readonly measuredAtS: number;
 }
 
+/** Weight of a new round trip in the average (docs/reference/protocol/presence-and-life.md §6). */
+const newShare = 0.3;
+
+/** @param before the average so far; 0 if there is none */
+export const averageRtt = (before: number, rttMs: number): number =>
+  before === 0 ? rttMs : newShare * rttMs + (1 - newShare) * before;
+
 export const lifeRecordOf = (life: Partial<LifeRecord>, roundTrip?: RoundTrip): LifeRecord => ({
   ...noLife,
   ...life,

@@ -2,8 +2,9 @@ import { expect, test } from "vitest";
 import * as spanish from "../../locales/es/nara.ts";
 import { english } from "../base/texts.ts";
 import { trendNameOf } from "../identity/looks.ts";
+import { trendNote } from "../services/trends.ts";
 import { zeroStatus } from "./status.ts";
-import { isValidTrend, trendEmojis, trendNote, validEmoji, withoutBadTrend } from "./trend.ts";
+import { isValidTrend, trendEmojis, validEmoji, withoutBadTrend } from "./trend.ts";
 
 const wearing = (trend: string, trendEmoji: string) => ({ ...zeroStatus, trend, trendEmoji });
 

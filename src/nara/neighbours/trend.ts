@@ -1,7 +1,6 @@
 /** The names and emojis of trends (docs/reference/protocol/tables/trends.json; identity.md §8). */
-import { founderOf, trendNameOf } from "../identity/looks.ts";
+import { founderOf } from "../identity/looks.ts";
 import { isValidPeerName } from "../identity/names.ts";
-import type { TimelineNote } from "../runtime/service.ts";
 import type { NaraStatus } from "./status.ts";
 
 export interface Trend {
@@ -19,22 +18,6 @@ export const trendEmojis = [
 const fallbackEmoji = "🕶️";
 /** Length of the longest emoji with joiners, in UTF-16 units. */
 const longestEmoji = 16;
-
-/** The line of the timeline when this nara joins, starts or leaves a trend. */
-export const trendNote = (
-  step: "join" | "start" | "leave",
-  { name, emoji }: Trend,
-  myName: string,
-): TimelineNote => {
-  const founder = name === trendNameOf(myName) ? "" : founderOf(name);
-  return {
-    kind: "trend",
-    about: founder,
-    action: step,
-    icon: emoji,
-    words: ({ timeline }) => timeline.trend[step](founder),
-  };
-};
 
 /**
  * Whether this can be the name of a trend. It begins with the name of its founder, which must be an

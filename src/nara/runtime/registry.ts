@@ -8,6 +8,8 @@ export type AnyBehaviour = Behaviour | EventBehaviour;
 export interface Registry {
   /** The plaza filters to subscribe to. */
   readonly filters: readonly string[];
+  /** Adds a behaviour and its answer, unless they are known. One service may send what another one answers. */
+  add(behaviour: AnyBehaviour): void;
   /** Whether it is a kind of event, or a message that a service lists. */
   has(behaviour: AnyBehaviour): boolean;
   ofTopic(topic: string): AnyBehaviour | undefined;
@@ -22,16 +24,21 @@ export function createRegistry(behaviours: readonly AnyBehaviour[]): Registry {
   const kinds = new Map<string, AnyBehaviour>();
   const byTopic = new Map<string, AnyBehaviour>();
   const byPrefix = new Map<string, AnyBehaviour>();
-  for (const behaviour of behaviours) {
+  const filters: string[] = [];
+  const add = (behaviour: AnyBehaviour): void => {
+    if (kinds.get(behaviour.kind) === behaviour) return;
     if (kinds.has(behaviour.kind)) throw new Error(`${behaviour.kind} is declared twice`);
     kinds.set(behaviour.kind, behaviour);
+    if (behaviour.type === "message" && behaviour.answer) add(behaviour.answer);
     const filter = behaviour.plaza?.filter;
-    if (filter === undefined) continue;
+    if (filter === undefined) return;
     const places = filter.endsWith("/#") ? byPrefix : byTopic;
     const place = filter.endsWith("/#") ? filter.slice(0, -1) : filter;
     if (places.has(place)) throw new Error(`two kinds have the topic ${filter}`);
     places.set(place, behaviour);
-  }
+    filters.push(filter);
+  };
+  behaviours.forEach(add);
   const ofMessage: Registry["ofMessage"] = (text) => {
     const read = readWireMessage(text);
     if (!read.ok) return read.refusal;
@@ -39,7 +46,8 @@ export function createRegistry(behaviours: readonly AnyBehaviour[]): Registry {
     return behaviour?.type === "message" ? behaviour : "unknown_kind";
   };
   return {
-    filters: behaviours.flatMap(({ plaza }) => (plaza === undefined ? [] : [plaza.filter])),
+    filters,
+    add,
     has: (behaviour) => kinds.get(behaviour.kind) === behaviour,
     ofTopic(topic) {
       const exactMatch = byTopic.get(topic);

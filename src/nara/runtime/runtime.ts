@@ -20,13 +20,13 @@ import type { TierOf } from "../base/tiers.ts";
 import { createRateLimit } from "../base/token-bucket.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import { type EventKindName, eventKinds, namesIn, type SyncEvent } from "../events/sync-event.ts";
+import type { Identity } from "../identity/identity.ts";
 import type { Vault } from "../identity/seal.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
 import { provenOnlineMs } from "../life/fold.ts";
 import { createListening, type Listening } from "../life/listening.ts";
 import { createLives, type Lives } from "../life/lives.ts";
 import { createMesh, type Mesh } from "../mesh/mesh.ts";
-import type { CloutGiver } from "../projections/clout.ts";
 import { createProjections, type Projections } from "../projections/projections.ts";
 import { createEventGate, type IntakeSource } from "../trust/gate.ts";
 import {
@@ -53,7 +53,8 @@ import { createPlazaConnection, type PlazaView, peerTopic } from "./plaza-connec
 import { type AnyBehaviour, createRegistry } from "./registry.ts";
 import type { EventArrival, Preview, Service, Surroundings } from "./service.ts";
 import { type CheckedCommand, checkedCommands, type ServiceApi } from "./service-api.ts";
-import { createServiceHost } from "./service-host.ts";
+import { createServiceHost, type ServiceHost } from "./service-host.ts";
+import type { NaraSettings } from "./settings.ts";
 import { createVerifier } from "./verifier.ts";
 
 /** Verified ids that are remembered to detect repeated messages, besides those in the ledger. */
@@ -93,6 +94,7 @@ export interface Runtime {
   readonly drops: DropCounters;
   /** What each service offers to the owner. */
   readonly apis: ReadonlyMap<Service, ServiceApi>;
+  readonly apiOf: ServiceHost["apiOf"];
   readonly commands: ReadonlyMap<string, CheckedCommand>;
   /**
    * Starts the services in order, and then connects to the plaza. If one service cannot start,
@@ -126,7 +128,10 @@ export interface RuntimeParts {
   readonly me: Self;
   readonly texts?: CurrentTexts;
   /** The soul and personality of this nara. They decide its opinions and which events it keeps. */
-  readonly identity: CloutGiver;
+  readonly identity: Identity;
+  readonly settings: NaraSettings;
+  /** See `ServiceHostParts`. */
+  readonly stubs?: ReadonlyMap<Service, object>;
   /** Largest number of events in the ledger. */
   readonly capacity: number;
   readonly services: readonly Service[];
@@ -243,12 +248,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
   });
   const messageHandlers = createHandlers<[Message]>(ports.log);
   const previews = new Map<string, Preview>();
-  const registry = createRegistry([
-    ...Object.values(eventKinds),
-    // One service may send what another one answers.
-    ...new Set(parts.services.flatMap(({ behaviours }) => behaviours)),
-  ]);
-  const plazaFilters = [...registry.filters, peerTopic(me.name)];
+  const registry = createRegistry(Object.values(eventKinds));
   const openListeners: (() => void)[] = [];
   const erasureListeners = createListeners<string>();
   let hasStarted = false;
@@ -376,20 +376,6 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     else void inbox.receive(behaviour, fromUtf8(payload), arrival);
   };
 
-  const connection = createPlazaConnection({
-    plaza: ports.plaza,
-    clock,
-    random,
-    clientId: me.name,
-    filters: plazaFilters,
-    onFrame,
-    onOpen() {
-      for (const listener of openListeners) listener();
-    },
-    onState: (state) => parts.onPlaza?.(state),
-    onSubscribeRefused: (filter) => log.warn(`The plaza refuses the subscription to ${filter}.`),
-  });
-
   const userData = createUserData({
     device: parts.device,
     publicKey: me.publicKey,
@@ -434,6 +420,10 @@ export function createRuntime(parts: RuntimeParts): Runtime {
       isSecondHand: secondHand.has,
       refuseFalse: ({ kind }, rule) => void whyFalse.set(kind, rule),
       preview: ({ kind }, preview) => void previews.set(kind, preview),
+      register(behaviour) {
+        registry.add(behaviour);
+        return behaviour;
+      },
       inboxHandled: inbox.handled,
       sendEcho: echoes.send,
       onPlazaOpen: (listener) => void openListeners.push(listener),
@@ -441,6 +431,22 @@ export function createRuntime(parts: RuntimeParts): Runtime {
       plazaIsOpen: () => connection.state().state === "open",
       countDrop: drops.count,
     },
+  });
+
+  // The services have registered their messages by now.
+  const plazaFilters = [...registry.filters, peerTopic(me.name)];
+  const connection = createPlazaConnection({
+    plaza: ports.plaza,
+    clock,
+    random,
+    clientId: me.name,
+    filters: plazaFilters,
+    onFrame,
+    onOpen() {
+      for (const listener of openListeners) listener();
+    },
+    onState: (state) => parts.onPlaza?.(state),
+    onSubscribeRefused: (filter) => log.warn(`The plaza refuses the subscription to ${filter}.`),
   });
 
   return {
@@ -459,6 +465,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     plazaFilters,
     drops,
     apis: services.apis,
+    apiOf: services.apiOf,
     commands: checkedCommands(
       [...services.apis.values()],
       texts,

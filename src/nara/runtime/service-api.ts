@@ -61,7 +61,7 @@ export type CommandsOf<Services> = {
 
 /** The views or commands of all services in one type. Inferring a parameter turns their union into an intersection. */
 type Offered<Services, Kind extends keyof ServiceApi> = (
-  Services extends { readonly running: Record<Kind, infer Table> }
+  Services extends { setup(...args: never): Record<Kind, infer Table> }
     ? (table: Table) => void
     : never
 ) extends (table: infer All) => void

@@ -3,21 +3,30 @@
  * cannot start, all others are stopped.
  */
 import { accept, errorMessage, type Outcome, refuse } from "../base/outcome.ts";
-import type { Ports } from "../base/ports.ts";
+import type { KeyPair, Ports } from "../base/ports.ts";
 import { noServer } from "../base/server-api.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
+import type { Identity } from "../identity/identity.ts";
 import type { Vault } from "../identity/seal.ts";
-import type { CloutGiver } from "../projections/clout.ts";
 import type { Message, Self } from "./behaviour.ts";
 import type { Handlers } from "./handlers.ts";
-import { createLogger } from "./log.ts";
+import { createLogger, type Logger } from "./log.ts";
 import type { AnyBehaviour } from "./registry.ts";
-import type { EventArrival, Service, ServiceContext, Surroundings } from "./service.ts";
+import type {
+  EventArrival,
+  Service,
+  ServiceContext,
+  ServiceLifecycle,
+  Surroundings,
+} from "./service.ts";
 import type { ServiceApi } from "./service-api.ts";
+import type { NaraSettings } from "./settings.ts";
 import { createTimers, type Timers } from "./timers.ts";
 
 export interface ServiceHost {
   readonly apis: ReadonlyMap<Service, ServiceApi>;
+  /** What the `setup` of a service has returned. @throws if the nara does not have the service */
+  apiOf<Api extends object>(service: Service<Api>): Api;
   start(): Promise<Outcome<void>>;
   /** The last service has stopped when this function returns its promise. */
   stop(): Promise<void>;
@@ -28,6 +37,10 @@ type AddedMember =
   | keyof Surroundings
   | keyof Timers
   | "me"
+  | "identity"
+  | "keyPair"
+  | "crypto"
+  | "settings"
   | "personality"
   | "clock"
   | "random"
@@ -44,7 +57,11 @@ export interface ServiceHostParts {
   readonly services: readonly Service[];
   readonly ports: Ports;
   readonly me: Self;
-  readonly identity: CloutGiver;
+  readonly identity: Identity;
+  readonly keyPair: KeyPair;
+  readonly settings: NaraSettings;
+  /** For tests: these APIs replace their services, which are then not set up. */
+  readonly stubs?: ReadonlyMap<Service, object>;
   readonly vault: Vault;
   readonly eventHandlers: Handlers<[SyncEvent, EventArrival]>;
   readonly messageHandlers: Handlers<[Message]>;
@@ -55,14 +72,33 @@ export interface ServiceHostParts {
   onViewChange?(service: Service): void;
 }
 
-/** Calls `setup` of all services. */
+interface HostedService {
+  readonly service: Service;
+  readonly lifecycle: ServiceLifecycle;
+  readonly log: Logger;
+  readonly timers: Timers;
+}
+
+/** Sets up each service after those that it needs. They start in the order of the list, unlisted ones first. */
 export function createServiceHost(parts: ServiceHostParts): ServiceHost {
-  const entries = parts.services.map((service) => {
+  const apis = new Map<Service, ServiceApi>(parts.stubs);
+  const entries: HostedService[] = [];
+
+  const setUp = (service: Service): ServiceApi => {
+    const existing = apis.get(service);
+    if (existing !== undefined) return existing;
+    const needed = Object.entries(service.needs ?? {}).map(([key, need]) => [key, setUp(need)]);
+    for (const behaviour of service.messages ?? []) parts.shared.register(behaviour);
     const log = createLogger(parts.ports.log, service.name);
     const timers = createTimers(parts.ports.clock, log.error);
-    const lifecycle = service.setup(createContext(parts, service, timers));
-    return { service, lifecycle, log, timers };
-  });
+    const context = createContext(parts, service, timers);
+    const lifecycle = service.setup(context, Object.fromEntries(needed) as never);
+    apis.set(service, lifecycle);
+    entries.push({ service, lifecycle, log, timers });
+    return lifecycle;
+  };
+  parts.services.forEach(setUp);
+  entries.sort((a, b) => parts.services.indexOf(a.service) - parts.services.indexOf(b.service));
   let started: typeof entries = [];
 
   const stop = async (): Promise<void> => {
@@ -79,7 +115,12 @@ export function createServiceHost(parts: ServiceHostParts): ServiceHost {
   };
 
   return {
-    apis: new Map(entries.map(({ service, lifecycle }) => [service, lifecycle])),
+    apis,
+    apiOf<Api extends object>(service: Service<Api>) {
+      const api = apis.get(service);
+      if (api === undefined) throw new Error(`the nara has no service ${service.name}`);
+      return api as Api;
+    },
     stop,
     async start() {
       for (const entry of entries) {
@@ -106,6 +147,10 @@ function createContext(parts: ServiceHostParts, service: Service, timers: Timers
   return {
     ...shared,
     me,
+    identity: parts.identity,
+    keyPair: parts.keyPair,
+    crypto: ports.crypto,
+    settings: parts.settings,
     personality: parts.identity.personality,
     clock: ports.clock,
     random: ports.random,

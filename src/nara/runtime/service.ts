@@ -1,13 +1,24 @@
 /**
  * A service is one thing that a nara does. It contains only decisions. The runtime has the keys,
  * connections and timers, and reads and writes JSON.
+ *
+ * A declaration has no state, so all naras of a process share it. Each nara calls `setup` once, and
+ * the closure holds the state. What `setup` returns is the API of the service, and all types are inferred from it:
+ *
+ * - `views` and `commands` are for the owner of the nara (service-api.ts).
+ * - `start` and `stop` are for the runtime.
+ * - Everything else is for the services that name this one in their `needs`.
+ *
+ * Dependencies have no cycles. A service informs those that depend on it through listeners, such as
+ * `presence.onNeighbourChange`.
  */
 import type { DropReason } from "../base/drops.ts";
 import type { Outcome } from "../base/outcome.ts";
-import type { Cancel, Clock, Random } from "../base/ports.ts";
+import type { Cancel, Clock, Crypto, KeyPair, Random } from "../base/ports.ts";
 import type { ServerApi } from "../base/server-api.ts";
 import type { CurrentTexts, Wording, Words } from "../base/texts.ts";
 import type { EventKindName, Payloads, SyncEventOf } from "../events/sync-event.ts";
+import type { Identity } from "../identity/identity.ts";
 import type { Personality } from "../identity/looks.ts";
 import type { Vault } from "../identity/seal.ts";
 import type { Ledger } from "../ledger/ledger.ts";
@@ -27,6 +38,7 @@ import type { CallOutcome } from "./emitter.ts";
 import type { Logger } from "./log.ts";
 import type { AnyBehaviour } from "./registry.ts";
 import type { ServiceApi } from "./service-api.ts";
+import type { NaraSettings } from "./settings.ts";
 
 /** The receiver of a message. */
 export interface Addressee {
@@ -88,38 +100,18 @@ export interface Surroundings {
 }
 
 /**
- * What a service can use. In services, this object is called `nara`. `seal` and `open` encrypt and
+ * What every service can use. In services, this object is called `nara`. `seal` and `open` encrypt and
  * decrypt data that others keep for this nara.
  */
-export interface ServiceContext extends Pick<Vault, "seal" | "open">, Surroundings {
+export interface PublicContext extends Pick<Vault, "seal" | "open">, Omit<Surroundings, "addNote"> {
   readonly me: Self;
-  readonly personality: Personality;
   readonly clock: Pick<Clock, "nowNs" | "monotonicMs">;
   readonly random: Random;
   readonly log: Logger;
   /** For the owner of the nara. Logs and answers to other naras do not use them. */
   readonly texts: CurrentTexts;
-  /** Signs and seals texts for one other nara. */
-  readonly airmail: Airmail;
   /** What the user has made. It is persisted on the device, and synced. */
   readonly userData: UserData;
-  /** The API of the nara's own server. */
-  readonly server: ServerApi;
-  readonly ledger: Ledger;
-  /** What the events in the ledger say. It is always up to date. */
-  readonly projections: Omit<Projections, "stop">;
-  readonly keyring: Keyring;
-  readonly trust: Trust;
-  /** Who is online, and how each nara has lived. */
-  readonly lives: Lives;
-  /** When this nara could not receive messages. */
-  readonly listening: Listening;
-  /** Sends requests to single peers. */
-  readonly mesh: Mesh;
-  /** Checks events that others have sent, and adds them to the ledger. */
-  readonly take: Intake["take"];
-  /** Whether the event was lately received from somebody else than its author. */
-  isSecondHand(id: string): boolean;
   /**
    * Registers a handler for the events of others. They are verified and remembered before it is
    * called.
@@ -130,20 +122,6 @@ export interface ServiceContext extends Pick<Vault, "seal" | "open">, Surroundin
   ): void;
   /** Registers a handler for a kind of message. */
   on<Payload>(behaviour: Behaviour<Payload>, handler: Handler<Payload>): void;
-  /**
-   * Registers a rule for received events. If it returns a reason, this nara knows that the event is
-   * false, and does not remember it.
-   */
-  refuseFalse<Kind extends EventKindName>(
-    behaviour: EventBehaviour<Kind>,
-    whyFalse: (event: SyncEventOf<Kind>, source: IntakeSource) => DropReason | undefined,
-  ): void;
-  /** Registers a preview for one kind of message on the plaza. */
-  preview(behaviour: Pick<AnyBehaviour, "kind">, preview: Preview): void;
-  /** Resolves when all messages that have arrived until now have been handled. */
-  inboxHandled(): Promise<void>;
-  /** Tests whether this nara keeps up with the plaza. See `Echoes.send`. */
-  sendEcho(): void;
   /**
    * Signs an event and publishes it if the behaviour says so. The ledger keeps it if the nara's
    * personality is interested in it. Refused if the ledger already contains the same.
@@ -159,17 +137,6 @@ export interface ServiceContext extends Pick<Vault, "seal" | "open">, Surroundin
     payload: Payload,
     options?: EmitOptions,
   ): Outcome<Message<Payload>>;
-  /** Signs an event, but neither remembers nor publishes it. */
-  sign<Kind extends EventKindName>(
-    behaviour: EventBehaviour<Kind>,
-    payload: Partial<Payloads[Kind]>,
-    options?: EmitEventOptions,
-  ): Outcome<SyncEventOf<Kind>>;
-  /** Publishes an existing event. It is lost if the plaza is closed. */
-  publish<Kind extends EventKindName>(
-    behaviour: EventBehaviour<Kind>,
-    event: SyncEventOf<Kind>,
-  ): void;
   /**
    * Call it before sending to a neighbour. It makes sure that the neighbour can verify the message.
    * Undefined for this nara, and for one whose id is unknown.
@@ -192,6 +159,61 @@ export interface ServiceContext extends Pick<Vault, "seal" | "open">, Surroundin
   after(delayMs: number, task: () => void): Cancel;
   /** Runs a task repeatedly until the service stops. `periodMs` is called before each period. */
   every(periodMs: () => number, task: () => void): Cancel;
+  /** One of the `views` of this service has changed. */
+  viewChanged(): void;
+}
+
+/** The internals that built-in services get in addition. They may change in any release. */
+export interface ServiceContext extends PublicContext, Surroundings {
+  readonly identity: Identity;
+  readonly keyPair: KeyPair;
+  readonly crypto: Crypto;
+  readonly settings: NaraSettings;
+  readonly personality: Personality;
+  /** Signs and seals texts for one other nara. */
+  readonly airmail: Airmail;
+  /** The API of the nara's own server. */
+  readonly server: ServerApi;
+  readonly ledger: Ledger;
+  /** What the events in the ledger say. It is always up to date. */
+  readonly projections: Omit<Projections, "stop">;
+  readonly keyring: Keyring;
+  readonly trust: Trust;
+  /** Who is online, and how each nara has lived. */
+  readonly lives: Lives;
+  /** When this nara could not receive messages. */
+  readonly listening: Listening;
+  /** Sends requests to single peers. */
+  readonly mesh: Mesh;
+  /** Checks events that others have sent, and adds them to the ledger. */
+  readonly take: Intake["take"];
+  /** Whether the event was lately received from somebody else than its author. */
+  isSecondHand(id: string): boolean;
+  /**
+   * Registers a rule for received events. If it returns a reason, this nara knows that the event is
+   * false, and does not remember it.
+   */
+  refuseFalse<Kind extends EventKindName>(
+    behaviour: EventBehaviour<Kind>,
+    whyFalse: (event: SyncEventOf<Kind>, source: IntakeSource) => DropReason | undefined,
+  ): void;
+  /** Registers a preview for one kind of message on the plaza. */
+  preview(behaviour: Pick<AnyBehaviour, "kind">, preview: Preview): void;
+  /** Resolves when all messages that have arrived until now have been handled. */
+  inboxHandled(): Promise<void>;
+  /** Tests whether this nara keeps up with the plaza. See `Echoes.send`. */
+  sendEcho(): void;
+  /** Signs an event, but neither remembers nor publishes it. */
+  sign<Kind extends EventKindName>(
+    behaviour: EventBehaviour<Kind>,
+    payload: Partial<Payloads[Kind]>,
+    options?: EmitEventOptions,
+  ): Outcome<SyncEventOf<Kind>>;
+  /** Publishes an existing event. It is lost if the plaza is closed. */
+  publish<Kind extends EventKindName>(
+    behaviour: EventBehaviour<Kind>,
+    event: SyncEventOf<Kind>,
+  ): void;
   /**
    * Registers a listener that is called each time the plaza has opened and all subscriptions are
    * done.
@@ -202,52 +224,84 @@ export interface ServiceContext extends Pick<Vault, "seal" | "open">, Surroundin
   plazaIsOpen(): boolean;
   /** Counts messages or events that the service has refused: one, if `count` is missing. */
   countDrop(reason: DropReason, count?: number): void;
-  /** One of the `views` of this service has changed. */
-  viewChanged(): void;
+  /** Adds a kind of message whose stages depend on the state of the service. Call it in `setup`. */
+  register<Registered extends Behaviour>(behaviour: Registered): Registered;
 }
 
 /** What the runtime uses of the result of `setup`. If `start` refuses, all services are stopped. */
 export interface ServiceLifecycle extends ServiceApi {
-  start?(): Outcome<void> | Promise<Outcome<void>>;
+  start?(): Outcome<void> | undefined | Promise<Outcome<void> | undefined>;
   /** Called once, also if a later service could not start. */
   stop?(): void | Promise<void>;
 }
 
-export interface Service {
+type Needs = Readonly<Record<string, Service>>;
+
+export interface ServiceDeclaration<Api, Needed extends Needs, Context> {
   readonly name: string;
-  /** The messages that only this service receives. The runtime knows all events. */
-  readonly behaviours: readonly Behaviour[];
-  setup(nara: ServiceContext): ServiceLifecycle;
+  /** The services that it uses. They are set up first, and `setup` gets their APIs under the same keys. */
+  readonly needs?: Needed;
+  /** The kinds of messages that it sends or receives. Their answers and all events are known anyway. */
+  readonly messages?: readonly Behaviour[];
+  /** The shortest time between two updates of its views. The default is 50 ms. */
+  readonly viewIntervalMs?: number;
+  setup(
+    nara: Context,
+    needed: NoInfer<{ readonly [Key in keyof Needed]: ApiOf<Needed[Key]> }>,
+  ): Api & ServiceLifecycle;
 }
 
+export interface Service<Api extends object = object>
+  extends Omit<ServiceDeclaration<Api, Needs, ServiceContext>, "setup"> {
+  setup(nara: ServiceContext, needed: never): Api;
+}
+
+/** What the `setup` of a service returns. */
+export type ApiOf<Declared> = Declared extends Service<infer Api> ? Api : never;
+
+/**
+ * Declares a service that uses internals.
+ *
+ * @example
+ * export const trendsService = builtInService({
+ *   name: "trends",
+ *   needs: { presence: presenceService },
+ *   setup(nara, { presence }) { … },
+ * });
+ */
+export const builtInService = <Api extends object, Needed extends Needs>(
+  declared: ServiceDeclaration<Api, Needed, ServiceContext>,
+): Service<Api> => declared;
+
 /** A service whose functions others can call. */
-export interface ServiceWith<Functions> extends Service {
+export interface ServiceWith<Functions extends object> extends Service<Functions> {
   /** The functions that `setup` has returned. Throws before that. */
   readonly running: Functions;
 }
 
-/**
- * Declares a service. `setup` registers the handlers, and its closure contains the state of the
- * service. It returns what it has of these: `views` and `commands` for the owner (service-api.ts),
- * functions for other services, `start` and `stop`.
- *
- * @param behaviours the kinds of its messages. The kinds of their answers are added.
- */
+/** Declares a service (docs/tutorials/writing-a-service.md). */
+export function service<Api extends object, Needed extends Needs>(
+  declared: ServiceDeclaration<Api, Needed, PublicContext>,
+): Service<Api>;
+/** @deprecated Pass a declaration to `service` or `builtInService`. */
 export function service<Functions extends object>(
   name: string,
-  behaviours: readonly Behaviour[],
+  messages: readonly Behaviour[],
   setup: (nara: ServiceContext) => Functions & ServiceLifecycle,
-): ServiceWith<Functions> {
-  let running: Functions | undefined;
+): ServiceWith<Functions>;
+export function service(
+  name: string | Service,
+  messages: readonly Behaviour[] = [],
+  setup: (nara: ServiceContext) => object = () => ({}),
+): Service | ServiceWith<object> {
+  if (typeof name !== "string") return name;
+  let running: object | undefined;
   return {
     name,
-    behaviours: [
-      ...new Set(behaviours.flatMap((each) => (each.answer ? [each, each.answer] : each))),
-    ],
+    messages,
     setup(nara) {
-      const functions = setup(nara);
-      running = functions;
-      return functions;
+      running = setup(nara);
+      return running;
     },
     get running() {
       if (running === undefined) throw new Error(`${name} is not set up`);

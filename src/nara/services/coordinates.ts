@@ -7,28 +7,18 @@
 
 import { maxCoordinateMs } from "../base/limits.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
-import { accept } from "../base/outcome.ts";
 import type { Random } from "../base/ports.ts";
 import { ping } from "../events/ping.ts";
 import type { Coordinate } from "../identity/barrio.ts";
 import { isOnline, type Neighbour } from "../neighbours/neighbour.ts";
 import { distanceMs } from "../projections/proximity.ts";
-import { forward, type Service, type ServiceContext, service } from "../runtime/service.ts";
+import { builtInService, type ServiceContext } from "../runtime/service.ts";
+import { presenceService } from "./presence/presence.ts";
 
-export interface CoordinatesParts {
-  neighbours(): readonly Neighbour[];
-  /** Remembers the round trip to a neighbour. */
-  noteRoundTrip(name: string, rttMs: number): void;
-}
-
-export interface CoordinatesService {
-  readonly service: Service;
-  /** Undefined if this nara never had a mesh address. */
-  place(): Coordinate | undefined;
-}
-
-export function createCoordinates(parts: CoordinatesParts): CoordinatesService {
-  const coordinates = service("coordinates", [], (nara) => {
+export const coordinatesService = builtInService({
+  name: "coordinates",
+  needs: { presence: presenceService },
+  setup(nara, { presence }) {
     const { me, clock, random, mesh } = nara;
     const triedAtS = new Map<string, number>();
     let place = startingPlace(random);
@@ -36,7 +26,7 @@ export function createCoordinates(parts: CoordinatesParts): CoordinatesService {
     let isPinging = false;
 
     const chooseTarget = (): Neighbour | undefined => {
-      const callable = parts.neighbours().filter((neighbour) => canPing(nara, neighbour));
+      const callable = presence.neighboursToCall().filter((neighbour) => canPing(nara, neighbour));
       const names = new Set(callable.map(({ name }) => name));
       for (const name of [...triedAtS.keys()]) if (!names.has(name)) triedAtS.delete(name);
       const nowS = secondsOf(clock.nowNs());
@@ -62,7 +52,7 @@ export function createCoordinates(parts: CoordinatesParts): CoordinatesService {
       if (rttMs <= 0) return;
       const peer = chosen.status.coordinates ?? (await fetchPlace(nara, name));
       if (peer !== undefined) place = clampToMap(moveByPing(place, peer, rttMs, random));
-      parts.noteRoundTrip(name, rttMs);
+      presence.noteRoundTrip(name, rttMs);
       nara.emit(ping, { observer: me.name, target: name, rtt: rttMs });
     };
 
@@ -74,23 +64,24 @@ export function createCoordinates(parts: CoordinatesParts): CoordinatesService {
       });
     };
 
+    /** Undefined if this nara never had a mesh address. */
+    const publishedPlace = (): Coordinate | undefined => {
+      wasReachable ||= mesh.address() !== "";
+      return wasReachable ? place : undefined;
+    };
+
+    presence.contributeToStatus({ place: publishedPlace });
     return {
-      place() {
-        wasReachable ||= mesh.address() !== "";
-        return wasReachable ? place : undefined;
-      },
+      place: publishedPlace,
       start() {
         nara.after(firstPingMs, () => {
           startPing();
           nara.every(() => pingPeriodMs, startPing);
         });
-        return accept(undefined);
       },
     };
-  });
-
-  return { service: coordinates, ...forward(coordinates, "place") };
-}
+  },
+});
 
 const canPing = ({ mesh }: ServiceContext, neighbour: Neighbour): boolean =>
   isOnline(neighbour) && mesh.peers.isProven(neighbour.name);
@@ -218,13 +209,6 @@ export const clampToMap = ({ x, y, height, error }: Coordinate): Coordinate => (
 /** Whether other naras accept this place. */
 export const isOnTheMap = ({ x, y, height, error }: Coordinate): boolean =>
   [Math.abs(x), Math.abs(y), height, error].every((ms) => ms >= 0 && ms <= maxCoordinateMs);
-
-/** Weight of a new round trip in the average (§6). */
-const newShare = 0.3;
-
-/** @param before the average so far; 0 if there is none */
-export const averageRtt = (before: number, rttMs: number): number =>
-  before === 0 ? rttMs : newShare * rttMs + (1 - newShare) * before;
 
 interface Direction {
   readonly x: number;

@@ -3,93 +3,77 @@
  * or starts a new one. The result is shown in its Status and flair. There is no event for it.
  * (docs/reference/protocol/presence-and-life.md §7, Trends)
  */
-import { accept } from "../base/outcome.ts";
 import { shuffled } from "../base/random.ts";
 import { monthAt, vibeOf } from "../identity/barrio.ts";
-import { type Personality, trendNameOf } from "../identity/looks.ts";
+import { founderOf, type Personality, trendNameOf } from "../identity/looks.ts";
 import { isOnline, type Neighbour } from "../neighbours/neighbour.ts";
 import { isValidTrend, noTrend, type Trend, trendEmojis, validEmoji } from "../neighbours/trend.ts";
-import { type Service, service } from "../runtime/service.ts";
+import { builtInService, type TimelineNote } from "../runtime/service.ts";
+import { presenceService } from "./presence/presence.ts";
 
-export type TrendStep = "join" | "start" | "leave";
-
-export interface TrendsParts {
-  readonly me: string;
-  readonly personality: Personality;
-  neighbours(): readonly Neighbour[];
-  addBuzz(by: number): void;
-  /** False while booting, after waking, and if the manners forbid a change of trend. */
-  mayBeSocialNow(): boolean;
-  onStep(step: TrendStep, trend: Trend): void;
-}
-
-export interface Trends {
-  readonly service: Service;
-  /** The trend that this nara follows. Its name is "" for none. */
-  trend(): Trend;
-}
+type TrendStep = "join" | "start" | "leave";
 
 /** Time between two decisions (§7). */
 const decidePeriodMs = 30_000;
 
-export function createTrends(parts: TrendsParts): Trends {
-  const { me, personality } = parts;
-  let ownTrend = noTrend;
+export const trendsService = builtInService({
+  name: "trends",
+  needs: { presence: presenceService },
+  setup(nara, { presence }) {
+    const { clock, random, personality, settings } = nara;
+    const me = nara.me.name;
+    let ownTrend = noTrend;
+    const roll = (sides: number): number => Math.floor(random.fraction() * sides);
 
-  return {
-    trend: () => ownTrend,
-    service: service("trends", [], ({ clock, random, every }) => {
-      const roll = (sides: number): number => Math.floor(random.fraction() * sides);
+    const step = (kind: TrendStep, trend: Trend): void => {
+      ownTrend = kind === "leave" ? noTrend : trend;
+      presence.own.addBuzz(trendBuzz[kind]);
+      nara.addNote(trendNote(kind, trend, me));
+    };
 
-      const step = (kind: TrendStep, trend: Trend): void => {
-        ownTrend = kind === "leave" ? noTrend : trend;
-        parts.addBuzz(trendBuzz[kind]);
-        parts.onStep(kind, trend);
-      };
+    const online = (): readonly Neighbour[] => presence.neighbours().filter(isOnline);
 
-      const online = (): readonly Neighbour[] => parts.neighbours().filter(isOnline);
+    const join = (followers: ReadonlyMap<string, readonly Neighbour[]>): boolean => {
+      const month = monthAt(clock.nowNs(), 0);
+      const myVibe = vibeOf(me, month);
+      for (const [name, trendFollowers] of shuffled([...followers], random)) {
+        const sameVibe = trendFollowers.filter(
+          (follower) => vibeOf(follower.name, month) === myVibe,
+        ).length;
+        if (roll(trendSides.join) >= joinsBelow(personality, sameVibe)) continue;
+        step("join", { name, emoji: validEmoji(trendFollowers[0]?.status.trendEmoji ?? "") });
+        return true;
+      }
+      return false;
+    };
 
-      const join = (followers: ReadonlyMap<string, readonly Neighbour[]>): boolean => {
-        const month = monthAt(clock.nowNs(), 0);
-        const myVibe = vibeOf(me, month);
-        for (const [name, trendFollowers] of shuffled([...followers], random)) {
-          const sameVibe = trendFollowers.filter(
-            (follower) => vibeOf(follower.name, month) === myVibe,
-          ).length;
-          if (roll(trendSides.join) >= joinsBelow(personality, sameVibe)) continue;
-          step("join", { name, emoji: validEmoji(trendFollowers[0]?.status.trendEmoji ?? "") });
-          return true;
-        }
-        return false;
-      };
+    const decide = (): void => {
+      // A nara that follows a trend must still be able to leave it.
+      const mayChange = settings.manners.followsTrends || ownTrend.name !== "";
+      if (!mayChange || !presence.maySocialise()) return;
+      const onlineNaras = online();
+      const followers = followersOf(onlineNaras);
+      if (ownTrend.name !== "") {
+        const others = followers.get(ownTrend.name)?.length ?? 0;
+        if (roll(trendSides.leave) < leavesBelow(personality, others)) step("leave", ownTrend);
+        return;
+      }
+      if (join(followers)) return;
+      const sizes = [...followers.values()].map(({ length }) => length);
+      // Plus one, because this nara is online, too.
+      if (roll(trendSides.start) >= startsBelow(personality, sizes, onlineNaras.length + 1)) return;
+      const emoji = trendEmojis[roll(trendEmojis.length)] ?? "";
+      step("start", { name: trendNameOf(me), emoji });
+    };
 
-      const decide = (): void => {
-        if (!parts.mayBeSocialNow()) return;
-        const onlineNaras = online();
-        const followers = followersOf(onlineNaras);
-        if (ownTrend.name !== "") {
-          const others = followers.get(ownTrend.name)?.length ?? 0;
-          if (roll(trendSides.leave) < leavesBelow(personality, others)) step("leave", ownTrend);
-          return;
-        }
-        if (join(followers)) return;
-        const sizes = [...followers.values()].map(({ length }) => length);
-        // Plus one, because this nara is online, too.
-        if (roll(trendSides.start) >= startsBelow(personality, sizes, onlineNaras.length + 1))
-          return;
-        const emoji = trendEmojis[roll(trendEmojis.length)] ?? "";
-        step("start", { name: trendNameOf(me), emoji });
-      };
-
-      return {
-        start() {
-          every(() => decidePeriodMs, decide);
-          return accept(undefined);
-        },
-      };
-    }),
-  };
-}
+    presence.contributeToStatus({ trend: () => ownTrend });
+    return {
+      start() {
+        nara.every(() => decidePeriodMs, decide);
+      },
+    };
+  },
+});
 
 function followersOf(onlineNaras: readonly Neighbour[]): ReadonlyMap<string, readonly Neighbour[]> {
   const followers = new Map<string, Neighbour[]>();
@@ -137,3 +121,19 @@ export function startsBelow(
   const rebellion = ((100 - agreeableness) * (topPercent - 50)) / 100;
   return Math.max(0, Math.trunc(chance + rebellion / trendCount));
 }
+
+/** The line of the timeline when this nara joins, starts or leaves a trend. */
+export const trendNote = (
+  step: TrendStep,
+  { name, emoji }: Trend,
+  myName: string,
+): TimelineNote => {
+  const founder = name === trendNameOf(myName) ? "" : founderOf(name);
+  return {
+    kind: "trend",
+    about: founder,
+    action: step,
+    icon: emoji,
+    words: ({ timeline }) => timeline.trend[step](founder),
+  };
+};

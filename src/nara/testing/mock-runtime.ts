@@ -17,6 +17,7 @@ import {
   type SyncEvent,
   signSyncEvent,
 } from "../events/sync-event.ts";
+import { type Identity, mintIdentity } from "../identity/identity.ts";
 import type { Personality } from "../identity/looks.ts";
 import { createVault, type Vault } from "../identity/seal.ts";
 import { signResponse } from "../mesh/auth.ts";
@@ -26,6 +27,7 @@ import type { AnyBehaviour } from "../runtime/registry.ts";
 import { createRuntime, type Runtime, type RuntimeParts } from "../runtime/runtime.ts";
 import type { Service } from "../runtime/service.ts";
 import { asMethods, type CommandsOf, readViews, type ViewsOf } from "../runtime/service-api.ts";
+import { createSettings, type SettingsOptions } from "../runtime/settings.ts";
 import { createInMemoryPlaza, type InMemoryPlaza } from "./in-memory-plaza.ts";
 import { createSeededRandom } from "./seeded-random.ts";
 import { createVirtualClock, type VirtualClock } from "./virtual-clock.ts";
@@ -67,6 +69,9 @@ export interface MockRuntime {
 
 export interface MockRuntimeParts extends Pick<RuntimeParts, "surroundings" | "onContact"> {
   readonly services: readonly Service[];
+  /** Replacements for the services that they need. See {@link stub}. */
+  readonly stubs?: readonly (readonly [Service, object])[];
+  readonly settings?: SettingsOptions;
   readonly crypto: Crypto;
   readonly name?: string;
   /** An identity to use instead of one that is derived from the name. */
@@ -94,6 +99,22 @@ export const mockAddressOf = (name: string): string => `peer-${bytesToHex(utf8(n
 
 const nameAt = (hostName: string): string =>
   fromUtf8(hexToBytes(hostName.slice(mockAddressOf("").length)));
+
+/** Replaces a service with those of its functions that the test needs. */
+export const stub = <Api extends object>(service: Service<Api>, api: NoInfer<Partial<Api>>) =>
+  [service, api] as const;
+
+export const mockIdentity = (
+  { name, id }: Pick<Self, "name" | "id">,
+  personality: Personality = { agreeableness: 50, sociability: 50, chill: 50 },
+): Identity => ({
+  ...mintIdentity(new Uint8Array(32)),
+  name,
+  id,
+  soulText: "",
+  personality,
+  isNewborn: false,
+});
 
 export function createMockRuntime(parts: MockRuntimeParts): MockRuntime {
   const clock = createVirtualClock({ startNs: parts.startNs ?? 1_767_225_600_000_000_000n });
@@ -126,8 +147,11 @@ export function createMockRuntime(parts: MockRuntimeParts): MockRuntime {
     onChange: () => () => {},
   };
   const plazaPort: Plaza = plaza.plaza;
+  const identity = mockIdentity(me, parts.personality);
   const runtime = createRuntime({
     ...parts,
+    settings: createSettings(parts.settings ?? {}, identity, parts.transport ?? transport),
+    stubs: new Map(parts.stubs),
     ports: {
       clock,
       random: createSeededRandom(1),
@@ -139,10 +163,7 @@ export function createMockRuntime(parts: MockRuntimeParts): MockRuntime {
     keyPair: parts.keyPair ?? keyPairOf(me.name),
     vault: parts.vault ?? createVault(new Uint8Array(32), createSeededRandom(1)),
     me,
-    identity: {
-      soulText: "",
-      personality: parts.personality ?? { agreeableness: 50, sociability: 50, chill: 50 },
-    },
+    identity,
     capacity: 1000,
   });
 

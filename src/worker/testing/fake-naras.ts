@@ -8,7 +8,7 @@ import { alwaysEnglish } from "../../nara/base/texts.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { checkedCommands, command } from "../../nara/runtime/service-api.ts";
-import type { EarlierLife } from "../../nara/services/presence/own-state.ts";
+import type { EarlierLife } from "../../nara/runtime/settings.ts";
 import type { Note } from "../../nara/services/stash/note.ts";
 import type {
   AcquaintanceView,

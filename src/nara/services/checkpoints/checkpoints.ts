@@ -17,13 +17,12 @@ import { latestCheckpointOf, provenOnly } from "../../ledger/queries.ts";
 import { provenOnlineMs } from "../../life/fold.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
+import type { CheckpointSchedule } from "../../runtime/settings.ts";
 import { type AnswerView, answerView, type CheckpointsView } from "./checkpoints-view.ts";
 import { type Figures, type Proposal, proposal, vote, voteWindowS } from "./messages.ts";
-import { type CheckpointSchedule, createProposer } from "./proposer.ts";
+import { createProposer } from "./proposer.ts";
 import { voteOn } from "./voting.ts";
 import { minCheckpointIntervalS } from "./waiting-times.ts";
-
-export type { CheckpointSchedule };
 
 export interface CheckpointsParts {
   readonly schedule: CheckpointSchedule;

@@ -21,6 +21,7 @@ import type { Texts } from "../../base/texts.ts";
 import { type CheckpointPayload, checkpoint } from "../../events/checkpoint.ts";
 import { newSyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
+import type { CheckpointSchedule } from "../../runtime/settings.ts";
 import { type BallotOutcome, type BallotView, ballotView } from "./checkpoints-view.ts";
 import {
   attestationVersion,
@@ -34,12 +35,6 @@ import {
 } from "./messages.ts";
 import { findAgreement, trimmedMeans, votesNeeded } from "./voting.ts";
 import { minCheckpointIntervalS } from "./waiting-times.ts";
-
-/**
- * When a nara proposes without being asked. `daily`: a day after its last checkpoint, or else after its start.
- * `early`: the same, but without a checkpoint it begins after five minutes.
- */
-export type CheckpointSchedule = "daily" | "early" | "when-asked";
 
 export interface ProposerParts {
   readonly schedule: CheckpointSchedule;

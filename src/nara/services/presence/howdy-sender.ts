@@ -58,7 +58,7 @@ const recountAfterMs = 200;
 const maxTimerLateMs = 500;
 
 export function createHowdySender(state: PresenceState): HowdySender {
-  const { nara, own, neighbourhood, coordinator, listener } = state;
+  const { nara, own, neighbourhood, coordinator } = state;
   const { me, clock, random } = nara;
   const mayAnswer = createRateLimit(clock, 2);
   let online = { count: 1, recountAtMs: 0 };
@@ -131,7 +131,7 @@ export function createHowdySender(state: PresenceState): HowdySender {
     );
     if (!sent.ok) return;
     hasSent = true;
-    listener.onNote({
+    nara.addNote({
       kind: "howdy-sent",
       about: to,
       icon: "🙋",

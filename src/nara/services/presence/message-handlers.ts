@@ -40,7 +40,7 @@ export interface MessageHandlersParts {
 const goodbyesPerMinute = 60;
 
 export function listenToMessages(state: PresenceState, parts: MessageHandlersParts): void {
-  const { nara, own, neighbourhood, coordinator, listener } = state;
+  const { nara, own, neighbourhood, coordinator } = state;
   const { howdySender, newspaperMemory } = parts;
   const { me, clock, keyring, ledger, lives } = nara;
   const { peers } = nara.mesh;
@@ -131,7 +131,7 @@ export function listenToMessages(state: PresenceState, parts: MessageHandlersPar
       const vote = { startTimeS: life.startTimeS, weightS: status.hostStats.uptimeS };
       lives.takeToldStart(name, startTimeVotes.cast(name, from, vote) * 1000);
     }
-    listener.onNote({
+    nara.addNote({
       kind: "howdy",
       about: from,
       icon: "🤗",
@@ -192,14 +192,14 @@ export function listenToMessages(state: PresenceState, parts: MessageHandlersPar
 
 /** Updates a neighbour that has just addressed this nara or everybody. This is an occasion to tease it (§7). */
 export function updateAsSeen(
-  { neighbourhood, listener }: Pick<PresenceState, "neighbourhood" | "listener">,
+  { neighbourhood, sightings }: PresenceState,
   ...[name, change]: Parameters<PresenceState["neighbourhood"]["update"]>
 ): void {
   const before = neighbourhood.get(name);
   neighbourhood.update(name, change);
   const after = neighbourhood.get(name);
-  // The neighbourhood tells the listener of a nara that comes or returns.
-  if (before && after && isOnline(before) && isOnline(after)) listener.onSeenAlive(before, after);
+  // The neighbourhood reports a nara that comes or returns.
+  if (before && after && isOnline(before) && isOnline(after)) sightings.notify({ before, after });
 }
 
 function statusAfterHowdy(known: NaraStatus, told: NaraStatus): NaraStatus {

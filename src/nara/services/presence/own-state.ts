@@ -11,12 +11,10 @@ import {
   monthAt,
 } from "../../identity/barrio.ts";
 import { flairOf } from "../../identity/flair.ts";
-import type { HostFigures, HostInfo, MemoryProfile } from "../../identity/host.ts";
-import type { Identity } from "../../identity/identity.ts";
+import type { HostFigures } from "../../identity/host.ts";
 import type { Aura, Barrio } from "../../identity/looks.ts";
-import { isQuiet, type Manners } from "../../identity/manners.ts";
+import { isQuiet } from "../../identity/manners.ts";
 import type { Life } from "../../life/lives.ts";
-import type { TransportMode } from "../../mesh/transport-mode.ts";
 import {
   buzzOf,
   buzzPeriodS,
@@ -66,34 +64,23 @@ export interface OwnState {
   status(): NaraStatus;
 }
 
-/** What the host and other services tell about this nara. */
-export interface OwnFacts {
-  readonly identity: Identity;
-  /** It can change at any time. */
-  memory(): MemoryProfile;
-  transportMode(): TransportMode;
+/** What other services contribute to the Status. */
+export interface StatusSources {
   /** The coordinates on the map of round trips; undefined if there are none. */
   place(): Coordinate | undefined;
   /** How much this nara keeps for others, and how many others keep its note. */
   stash(): StashFigures;
-  readonly host: HostInfo;
-  manners(): Manners;
   /** The trend that this nara follows. */
   trend(): Trend;
-  /** Undefined if the nara begins now. */
-  readonly earlierLife: EarlierLife | undefined;
 }
 
-/** What a nara knows about its own life when it starts again, for example on another device. */
-export type EarlierLife = Pick<Life, "startTimeS" | "restarts" | "lastRestartS" | "totalUptimeS">;
-
-export interface OwnStateParts extends OwnFacts {
-  readonly nara: Pick<ServiceContext, "me" | "clock" | "ledger" | "lives" | "mesh" | "projections">;
-  readonly neighbourhood: Pick<Neighbourhood, "get" | "all">;
-}
-
-export function createOwnState(parts: OwnStateParts): OwnState {
-  const { identity, nara, neighbourhood, memory, earlierLife } = parts;
+export function createOwnState(
+  nara: ServiceContext,
+  neighbourhood: Neighbourhood,
+  sources: StatusSources,
+): OwnState {
+  const { identity, settings } = nara;
+  const { host, earlierLife } = settings;
   const { clock, ledger, lives, mesh } = nara;
   const startedMs = clock.monotonicMs();
   const nowS = (): number => secondsOf(clock.nowNs());
@@ -119,19 +106,19 @@ export function createOwnState(parts: OwnStateParts): OwnState {
 
   const life = (): Life => ({ ...lives.lifeOf(identity.name), lastRestartS: runStartS });
   const booting = (): boolean => isBooting({ lastSeenS: announcedAtS, lastRestartS: startedS });
-  const isQuietNow = (): boolean => isQuiet(parts.manners(), parts.host.minuteOfDay());
+  const isQuietNow = (): boolean => isQuiet(settings.manners, host.minuteOfDay());
   const currentChattiness = (): number =>
     isQuietNow()
       ? quietChattiness
       : chattiness({
           buzz: published,
-          load: parts.host.load() ?? unknownLoad,
+          load: host.load() ?? unknownLoad,
           booting: booting(),
         });
 
   const barrios = createBarrioCache(clock, nara.projections.roundTrips);
   const ownBarrio = (): Barrio =>
-    barrios.current()({ name: identity.name, coordinate: parts.place() });
+    barrios.current()({ name: identity.name, coordinate: sources.place() });
   const aura = (): Aura =>
     auraOf({
       soulText: identity.soulText,
@@ -158,9 +145,9 @@ export function createOwnState(parts: OwnStateParts): OwnState {
       bondValid: identity.bondValid,
       gemstone: identity.gemstone,
       personalFlair: identity.personalFlair,
-      host: parts.host.badges,
-      trend: parts.trend().name,
-      trendEmoji: parts.trend().emoji,
+      host: host.badges,
+      trend: sources.trend().name,
+      trendEmoji: sources.trend().emoji,
       self: comparedSelf(peers),
       peers,
       isInMyBarrio(name) {
@@ -170,7 +157,7 @@ export function createOwnState(parts: OwnStateParts): OwnState {
         );
       },
       chattiness: currentChattiness(),
-      loadAvg: parts.host.load(),
+      loadAvg: host.load(),
       quiet: isQuietNow(),
     });
   };
@@ -205,18 +192,18 @@ export function createOwnState(parts: OwnStateParts): OwnState {
     },
     aura,
     flair,
-    trend: parts.trend,
+    trend: () => sources.trend(),
     barrio: ownBarrio,
     barrioOf: (neighbour) => barrios.current()(locatedNara(neighbour)),
     status() {
       const status = fullStatus();
-      return parts.manners().stealth ? withoutDetails(status) : status;
+      return settings.manners.stealth ? withoutDetails(status) : status;
     },
   };
 
   function fullStatus(): NaraStatus {
-    const { mode, budgetMb, maxEvents } = memory();
-    const stash = parts.stash();
+    const { mode, budgetMb, maxEvents } = settings.memory;
+    const stash = sources.stash();
     return {
       ...zeroStatus,
       licensePlate: ownBarrio().emoji,
@@ -224,13 +211,13 @@ export function createOwnState(parts: OwnStateParts): OwnState {
       hostStats: {
         ...zeroStatus.hostStats,
         uptimeS: Math.floor((clock.monotonicMs() - startedMs) / 1000),
-        ...roundFigures(parts.host.figures()),
-        loadAvg: cutToHundredths(parts.host.load() ?? unknownLoad),
+        ...roundFigures(host.figures()),
+        loadAvg: cutToHundredths(host.load() ?? unknownLoad),
       },
       chattiness: currentChattiness(),
       buzz: published,
-      trend: parts.trend().name,
-      trendEmoji: parts.trend().emoji,
+      trend: sources.trend().name,
+      trendEmoji: sources.trend().emoji,
       personality: identity.personality,
       aura: aura(),
       version: wireVersion,
@@ -238,9 +225,9 @@ export function createOwnState(parts: OwnStateParts): OwnState {
       id: identity.id,
       meshEnabled: mesh.address() !== "",
       meshIp: mesh.address(),
-      coordinates: parts.place(),
-      transportMode: parts.transportMode(),
-      nickname: parts.manners().nickname,
+      coordinates: sources.place(),
+      transportMode: settings.transport.mode(),
+      nickname: settings.manners.nickname,
       eventStoreTotal: ledger.count(),
       eventStoreByKind: ledger.countsByKind(),
       eventStoreCritical: ledger.criticalCount(),

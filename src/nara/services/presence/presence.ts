@@ -18,18 +18,22 @@
  * | echo, to itself | every 10 s while an online neighbour has been silent for three minutes |
  * | chau | when the nara stops |
  *
+ * Presence needs no other service. They subscribe to its events, and contribute their parts of the Status.
+ *
  * Sources: docs/reference/protocol/presence-and-life.md §2, §3, §5; docs/reference/differences.md, Presence.
  */
+
+import { createListeners } from "../../base/listeners.ts";
 import { msOf, nsOfMs, secondsOf } from "../../base/nanoseconds.ts";
-import { accept } from "../../base/outcome.ts";
 import { chau } from "../../events/presence.ts";
-import type { SyncEvent } from "../../events/sync-event.ts";
 import type { OnlineState } from "../../identity/looks.ts";
+import type { Manners } from "../../identity/manners.ts";
 import { isForgettable } from "../../life/lives.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
+import { averageRtt } from "../../neighbours/life-record.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
-import { forward, type Service, service } from "../../runtime/service.ts";
-import { averageRtt } from "../coordinates.ts";
+import { noTrend } from "../../neighbours/trend.ts";
+import { type ApiOf, builtInService } from "../../runtime/service.ts";
 import { createAnnouncer } from "./announcer.ts";
 import { createHowdyCoordinator } from "./howdy-coordinator.ts";
 import { createHowdySender } from "./howdy-sender.ts";
@@ -37,53 +41,10 @@ import { listenToMessages, updateAsSeen } from "./message-handlers.ts";
 import { howdy, newspaper } from "./messages.ts";
 import { createNeighbourhood } from "./neighbourhood.ts";
 import { createNewspaperMemory } from "./newspaper.ts";
-import { createOwnState, type OwnFacts, type OwnState } from "./own-state.ts";
+import { createOwnState, type StatusSources } from "./own-state.ts";
 import { createReporter } from "./reporter.ts";
 import { checkOwnListening, createSilenceCheck, patienceMsFor } from "./silence.ts";
-import type { PresenceListener, PresenceState } from "./state.ts";
-
-export interface PresenceParts extends OwnFacts {
-  readonly listener: PresenceListener;
-  /** Asks neighbours for the latest hey_theres and chaus of a nara. */
-  askWhetherLeft(subject: string): Promise<void>;
-  /** Whether this nara keeps a note in its stash for the nara with this name. */
-  keepsNoteOf(name: string): boolean;
-}
-
-/** What other parts of the nara use, after the runtime has set up the service. */
-export interface Presence {
-  readonly service: Service;
-  /** @throws Error if the service has not been set up */
-  readonly own: OwnState;
-  neighbour(name: string): Neighbour | undefined;
-  neighbours(): readonly Neighbour[];
-  /** A nara has sent something of its own over the mesh. @param atS Unix seconds */
-  signOfLife(name: string, atS: number): void;
-  /** See `LivesParts`. */
-  patienceMsFor(name: string): number;
-  /**
-   * What this nara knows for certain about the presence of another one at this moment; "" if it may
-   * be wrong. After its own chau it knows nothing, because others may stop together with it. After a
-   * gap in its listening it knows nothing about a nara until it hears from it again.
-   */
-  certainPresenceOf(name: string): OnlineState;
-  /** See `Reporter.recent`. */
-  recentReports(): readonly SyncEvent[];
-  /** This nara has missed messages until a moment ago, and asks others for them now. */
-  hasJustReturned(): boolean;
-  /** This nara has said chau, and is stopping. */
-  hasLeft(): boolean;
-  /** Remembers how long a request to a neighbour and its answer took. */
-  noteRoundTrip(name: string, rttMs: number): void;
-  /** See `Announcer`. */
-  publishKeyFor(name: string): void;
-  /** Says chau, but goes on receiving messages. To be called before read-only mode begins. */
-  beginReadOnly(): void;
-  /** Sends a hey_there when read-only mode has ended. */
-  endReadOnly(): void;
-  /** To be called before `stop` if the nara goes on elsewhere. Nobody says chau for it then. */
-  omitChau(): void;
-}
+import type { PresenceState, Sighting } from "./state.ts";
 
 const periodsMs = { ownState: 1000, lives: 5000, forgetting: 300_000 };
 /** After this time, a nara that missed messages knows again what the others know. */
@@ -93,11 +54,25 @@ const connectingMs = 5_000;
 /** Browsers may run timers only once a minute, which looks like a sleep. Zines bring the events of such a short one. */
 const minSleepToCatchUpMs = 120_000;
 
-export function createPresence(parts: PresenceParts): Presence {
-  const { memory, listener } = parts;
+export type Presence = ApiOf<typeof presenceService>;
 
-  const presence = service("presence", [howdy, newspaper], (nara) => {
-    const { me, clock, keyring, ledger, listening, lives, mesh } = nara;
+export const presenceService = builtInService({
+  name: "presence",
+  messages: [howdy, newspaper],
+  setup(nara) {
+    const { me, clock, keyring, ledger, listening, lives, mesh, settings } = nara;
+    const ownChanges = createListeners<void>();
+    const neighbourChanges = createListeners<string>();
+    const forgotten = createListeners<string>();
+    const sightings = createListeners<Sighting>();
+    const missedMessages = createListeners<bigint>();
+    const unanswered = createListeners<string>();
+    const statusSources: StatusSources = {
+      place: () => undefined,
+      stash: () => ({ stored: 0, bytes: 0, confidants: 0 }),
+      trend: () => noTrend,
+    };
+    const retentionRules: ((name: string) => boolean)[] = [(name) => name === me.name];
     const newspaperMemory = createNewspaperMemory();
     const reporter = createReporter(nara);
     let hasLeft = false;
@@ -108,19 +83,19 @@ export function createPresence(parts: PresenceParts): Presence {
     const onNeighbourChange = (name: string, before?: Neighbour, after?: Neighbour): void => {
       if (after === undefined) {
         newspaperMemory.forget(name);
-        listener.onForgotten(name);
+        forgotten.notify(name);
         return;
       }
       reporter.note(name);
-      listener.onNeighbour(name);
+      neighbourChanges.notify(name);
       const [was, is] = [before?.life.online ?? "", after.life.online];
       if (was === "ONLINE" && is === "MISSING") own.addBuzz(buzzOf.missing);
       if (was === "ONLINE" || is !== "ONLINE") return;
       if (was === "" || after.life.restarts !== before?.life.restarts) own.addBuzz(buzzOf.arrival);
-      listener.onSeenAlive(before, after);
+      sightings.notify({ before, after });
       // A nara that goes on from another device or worker has met its neighbours already.
-      if (was !== "" || parts.earlierLife !== undefined) return;
-      listener.onNote({
+      if (was !== "" || settings.earlierLife !== undefined) return;
+      nara.addNote({
         kind: "met",
         about: name,
         icon: "✨",
@@ -129,23 +104,23 @@ export function createPresence(parts: PresenceParts): Presence {
     };
 
     const neighbourhood = createNeighbourhood(nara, onNeighbourChange);
-    const own = createOwnState({ ...parts, nara, neighbourhood });
+    const own = createOwnState(nara, neighbourhood, statusSources);
     const state: PresenceState = {
       nara,
       own,
       neighbourhood,
-      listener,
+      sightings,
       coordinator: createHowdyCoordinator(),
       get shortMemory() {
-        return memory().mode === "short";
+        return settings.memory.mode === "short";
       },
       get gossipsOnly() {
-        return parts.transportMode() === "gossip";
+        return settings.transport.mode() === "gossip";
       },
     };
     const howdySender = createHowdySender(state);
     const announcer = createAnnouncer(state, howdySender);
-    const checkSilence = createSilenceCheck(state, parts.askWhetherLeft);
+    const checkSilence = createSilenceCheck(state, unanswered.notify);
 
     const catchUpAfterGap = (): void => {
       const { fromMs, toMs } = listening.lastGap();
@@ -156,7 +131,7 @@ export function createPresence(parts: PresenceParts): Presence {
       if (toMs !== lastGapEndMs && toMs !== Infinity) announcer.woke();
       lastGapEndMs = toMs;
       if (missedFromMs === undefined || listening.listenedForMs() < connectingMs) return;
-      listener.onMissedMessages(nsOfMs(Math.round(missedFromMs)));
+      missedMessages.notify(nsOfMs(Math.round(missedFromMs)));
       missedFromMs = undefined;
     };
 
@@ -164,16 +139,16 @@ export function createPresence(parts: PresenceParts): Presence {
       catchUpAfterGap();
       neighbourhood.refresh();
       own.reduceBuzz();
-      const { nickname, readOnly } = parts.manners();
+      const { nickname, readOnly } = settings.manners;
       if (!readOnly) announcer.shareNickname(nickname);
-      listener.onOwnChange();
+      ownChanges.notify();
     };
 
     const updateLives = (): void => {
       lives.update();
       neighbourhood.refresh();
       checkOwnListening(state);
-      if (parts.manners().readOnly) return;
+      if (settings.manners.readOnly) return;
       reporter.note(me.name);
       reporter.report();
       checkSilence();
@@ -186,12 +161,14 @@ export function createPresence(parts: PresenceParts): Presence {
       for (const { name, life } of neighbourhood.all())
         if (!isOnline({ life })) neighbourhood.update(name);
       const names = lives.names().filter((name) => {
-        const isNeeded = name === me.name || parts.keepsNoteOf(name);
+        const isNeeded = retentionRules.some((rule) => rule(name));
         return !isNeeded && isForgettable(lives.lifeOf(name), nowS);
       });
       names.forEach(keyring.forget);
       ledger.removeNaras(names);
     };
+
+    const hasJustReturned = (): boolean => listening.hadGapWithin(catchingUpMs);
 
     nara.onPlazaOpen(() => announcer.plazaOpened());
     const stopWatchingMesh = mesh.onChange(() => announcer.meshChanged());
@@ -199,20 +176,52 @@ export function createPresence(parts: PresenceParts): Presence {
       own,
       neighbour: neighbourhood.get,
       neighbours: neighbourhood.all,
+      /** In read-only mode, a nara calls nobody (§3). */
+      neighboursToCall: (): readonly Neighbour[] =>
+        settings.manners.readOnly ? [] : neighbourhood.all(),
+      /** The state of this nara may have changed. It is emitted each second. */
+      onOwnChange: ownChanges.add,
+      onNeighbourChange: neighbourChanges.add,
+      onNeighbourForgotten: forgotten.add,
+      onSighting: sightings.add,
+      /** This nara can receive messages again. The listener gets since when it could not, in Unix nanoseconds. */
+      onMissedMessages: missedMessages.add,
+      /** A silent neighbour does not answer a ping. The plaza may have lost its chau. */
+      onUnanswered: unanswered.add,
+      contributeToStatus(sources: Partial<StatusSources>): void {
+        Object.assign(statusSources, sources);
+      },
+      /** Naras that match the rule are not forgotten, however long they are absent. */
+      retain(rule: (name: string) => boolean): void {
+        retentionRules.push(rule);
+      },
+      /** A nara has sent something of its own over the mesh. @param atS Unix seconds */
       signOfLife(name: string, atS: number): void {
         if (name === me.name || keyring.keyOf(name) === undefined) return;
         lives.takeContact(name, atS * 1000);
         updateAsSeen(state, name);
       },
+      /** The longest silence of a nara that still counts as online. */
       patienceMsFor: (name: string) => patienceMsFor(state, name),
+      /**
+       * What this nara knows for certain about the presence of another one at this moment; "" if it may
+       * be wrong. After its own chau it knows nothing, because others may stop together with it. After a
+       * gap in its listening it knows nothing about a nara until it hears from it again.
+       */
       certainPresenceOf(name: string): OnlineState {
         const life = neighbourhood.get(name)?.life;
         if (life === undefined || hasLeft) return "";
         return life.lastSeenS >= Math.floor(listening.lastGap().toMs / 1000) ? life.online : "";
       },
       recentReports: reporter.recent,
-      hasJustReturned: () => listening.hadGapWithin(catchingUpMs),
+      /** This nara has missed messages until a moment ago, and asks others for them now. */
+      hasJustReturned,
+      /** False while booting, after waking, during quiet hours, and in read-only mode. */
+      maySocialise: (): boolean =>
+        !settings.manners.readOnly && !own.booting() && !own.isQuiet() && !hasJustReturned(),
+      /** This nara has said chau, and is stopping. */
       hasLeft: () => hasLeft,
+      /** Records how long a request to a neighbour and its response took. */
       noteRoundTrip(name: string, lastMs: number): void {
         lives.takeContact(name, msOf(clock.nowNs()));
         neighbourhood.update(name, ({ roundTrip }) => ({
@@ -223,9 +232,16 @@ export function createPresence(parts: PresenceParts): Presence {
           },
         }));
       },
-      beginReadOnly: announcer.sayChau,
+      /** The nara says chau before it enters read-only mode, and hey_there after it leaves it. */
+      setManners(manners: Manners): void {
+        const wasReadOnly = settings.manners.readOnly;
+        if (manners.readOnly && !wasReadOnly) announcer.sayChau();
+        settings.manners = manners;
+        if (wasReadOnly && !manners.readOnly) announcer.endReadOnly();
+        ownChanges.notify();
+      },
       publishKeyFor: announcer.publishKeyFor,
-      endReadOnly: announcer.endReadOnly,
+      /** To be called before `stop` if the nara goes on elsewhere. Nobody says chau for it then. */
       omitChau: announcer.omitChau,
       start() {
         const onArrival = announcer.neighbourArrived;
@@ -238,7 +254,6 @@ export function createPresence(parts: PresenceParts): Presence {
         nara.every(() => periodsMs.ownState, updateOwnState);
         nara.every(() => periodsMs.lives, updateLives);
         nara.every(() => periodsMs.forgetting, forgetLongAbsent);
-        return accept(undefined);
       },
       stop() {
         hasLeft = true;
@@ -246,16 +261,5 @@ export function createPresence(parts: PresenceParts): Presence {
         announcer.sayChau();
       },
     };
-  });
-
-  return {
-    service: presence,
-    get own() {
-      return presence.running.own;
-    },
-    ...forward(presence, "neighbour", "neighbours", "signOfLife", "patienceMsFor"),
-    ...forward(presence, "certainPresenceOf", "recentReports", "hasJustReturned", "hasLeft"),
-    ...forward(presence, "noteRoundTrip", "publishKeyFor"),
-    ...forward(presence, "beginReadOnly", "endReadOnly", "omitChau"),
-  };
-}
+  },
+});

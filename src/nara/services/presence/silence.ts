@@ -46,12 +46,12 @@ export function checkOwnListening({ nara, neighbourhood }: PresenceState): void 
 }
 
 /**
- * @param askWhetherLeft asks other neighbours for the hey_theres and chaus of a nara
+ * @param onUnanswered gets the name of an online neighbour that has not answered its first call
  * @returns a function to call every few seconds
  */
 export function createSilenceCheck(
   { nara, neighbourhood }: PresenceState,
-  askWhetherLeft: (name: string) => Promise<void>,
+  onUnanswered: (name: string) => void,
 ): () => void {
   const { me, clock, keyring, listening, lives, mesh, trust } = nara;
   const isWithinRate = createRateLimit(clock, 2);
@@ -80,7 +80,7 @@ export function createSilenceCheck(
     const { name } = neighbour;
     if (canCall(nara, name) && (await isAnswering(name))) return;
     if (isFirstCall && isOnline(neighbour) && isWithinRate("questions", perMinute.questions))
-      await askWhetherLeft(name);
+      onUnanswered(name);
   };
 
   return () => {
