@@ -49,6 +49,7 @@ const noRelay: TunnelClient = {
   village: () => firstVillage,
   isDisplaced: () => false,
   isErased: () => false,
+  needsUpdate: () => false,
   lastEnd: () => "refused",
   guides: () => [],
   reconnectNow: () => {},

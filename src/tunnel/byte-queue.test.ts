@@ -2,7 +2,6 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { usedBytes } from "../../tests/support/used-bytes.ts";
 import { createByteQueue } from "./byte-queue.ts";
-import { createBodyCollector } from "./whole-bodies.ts";
 
 const mib = 1024 * 1024;
 
@@ -34,10 +33,10 @@ test("bytes come out in the order in which they were added, in pieces of any siz
 
 test("a body in pieces of one byte takes about twice its size in memory, not a hundred times", async () => {
   const before = await usedBytes();
-  const collector = createBodyCollector(mib);
-  for (let count = 0; count < mib; count++) collector.take(new Uint8Array(1));
+  const queue = createByteQueue();
+  for (let count = 0; count < mib; count++) queue.push(new Uint8Array(1));
   expect((await usedBytes()) - before).toBeLessThan(3 * mib);
-  expect(collector.body().length).toBe(mib);
+  expect(queue.length()).toBe(mib);
 });
 
 test("a small view does not keep its large buffer in memory", async () => {
@@ -46,12 +45,4 @@ test("a small view does not keep its large buffer in memory", async () => {
   for (let count = 0; count < 100; count++) queue.push(new Uint8Array(mib).subarray(0, 5_000));
   expect((await usedBytes()) - before).toBeLessThan(2 * mib);
   expect(queue.length()).toBe(500_000);
-});
-
-test("nothing is kept of a body that is too large", () => {
-  const collector = createBodyCollector(10);
-  expect(collector.take(new Uint8Array(8))).toBe(true);
-  expect(collector.take(new Uint8Array(8))).toBe(false);
-  expect(collector.take(new Uint8Array(1))).toBe(false);
-  expect(collector.body().length).toBe(0);
 });

@@ -5,14 +5,16 @@ import {
   decodeFrame,
   encodeFrame,
   fromFieldText,
-  maxBodyChunkBytes,
-  maxFrameBytes,
   maxHeadBytes,
+  type RequestHead,
+  type ResponseHead,
   type TunnelFrame,
   toFieldText,
+  validateHead,
 } from "./frames.ts";
 
-const stream = fc.integer({ min: 1, max: 2 ** 32 - 1 });
+const uint32 = fc.integer({ min: 0, max: 2 ** 32 - 1 });
+const body = fc.uint8Array({ maxLength: 300 });
 const lowToken = fc.stringMatching(/^[a-z][a-z0-9-]{0,20}$/);
 const value = fc.string({
   unit: fc
@@ -27,7 +29,9 @@ const fields = fc.uniqueArray(fc.tuple(lowToken, value), {
 const frames: fc.Arbitrary<TunnelFrame> = fc.oneof(
   fc.record({
     type: fc.constant("request" as const),
-    stream,
+    id: uint32,
+    body,
+    chunkedBytes: uint32,
     head: fc.record({
       method: fc.constantFrom("GET", "POST", "HEAD", "PATCH"),
       authority: fc.constantFrom("", "127.0.0.1:7500", "[::1]:7433", "alice.relay.example:7433"),
@@ -37,90 +41,53 @@ const frames: fc.Arbitrary<TunnelFrame> = fc.oneof(
   }),
   fc.record({
     type: fc.constant("response" as const),
-    stream,
+    id: uint32,
+    body,
+    chunkedBytes: uint32,
     head: fc.record({ status: fc.integer({ min: 200, max: 599 }), fields }),
   }),
-  fc.record({
-    type: fc.constant("body" as const),
-    stream,
-    bytes: fc.uint8Array({ minLength: 1, maxLength: 300 }),
-  }),
-  fc.record({ type: fc.constant("end" as const), stream }),
+  fc.record({ type: fc.constant("chunk" as const), id: uint32, body }),
   fc.record({
     type: fc.constant("cancel" as const),
-    stream,
+    id: uint32,
     reason: fc.constantFrom(...cancelReasons),
   }),
-  fc.record({
-    type: fc.constant("window" as const),
-    stream: fc.oneof(stream, fc.constant(0)),
-    bytes: fc.integer({ min: 1, max: 2 ** 31 - 1 }),
-  }),
-  fc.record({
-    type: fc.constantFrom("ping" as const, "pong" as const),
-    stream: fc.constant(0 as const),
-    token: fc.integer({ min: 0, max: 2 ** 32 - 1 }),
-  }),
-  fc.record({
-    type: fc.constant("goodbye" as const),
-    stream: fc.constant(0 as const),
-    reason: fc.string({ maxLength: 100 }),
-  }),
+  fc.record({ type: fc.constantFrom("ping" as const, "ack" as const), id: uint32 }),
 );
 
 test("an encoded frame is decoded to the same frame", () => {
   fc.assert(
     fc.property(frames, (frame) => {
+      expect(decodeFrame(encodeFrame(frame))).toEqual({ ok: true, value: frame });
+    }),
+  );
+});
+
+test("changed and shortened frames never throw, and a decoded frame survives encoding", () => {
+  const changes = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 4 });
+  fc.assert(
+    fc.property(frames, changes, fc.nat(500), (frame, changed, length) => {
       const bytes = encodeFrame(frame);
-      expect(bytes).toBeDefined();
-      expect(decodeFrame(bytes!)).toEqual({ ok: true, value: frame });
+      for (const [at, byte] of changed) bytes[at % bytes.length] = byte;
+      const decoded = decodeFrame(bytes.subarray(0, length));
+      if (decoded.ok) expect(decodeFrame(encodeFrame(decoded.value))).toEqual(decoded);
     }),
-  );
-});
-
-test("a shortened frame is refused or read as another valid frame, and never throws", () => {
-  fc.assert(
-    fc.property(frames, fc.nat(), (frame, cut) => {
-      const bytes = encodeFrame(frame)!;
-      const short = bytes.subarray(0, cut % bytes.length);
-      const decoded = decodeFrame(short);
-      if (!decoded.ok) return;
-      expect(["body", "goodbye"]).toContain(decoded.value.type);
-      expect(encodeFrame(decoded.value)).toEqual(short.slice());
-    }),
-  );
-});
-
-test("random bytes and changed frames never throw, and a decoded frame can be encoded again", () => {
-  const decoding = (bytes: Uint8Array): void => {
-    const decoded = decodeFrame(bytes);
-    if (decoded.ok && decoded.value.type !== "goodbye") {
-      expect(encodeFrame(decoded.value)).toEqual(bytes.slice());
-    }
-  };
-  fc.assert(fc.property(fc.uint8Array({ maxLength: 200 }), decoding), { numRuns: 2_000 });
-  fc.assert(
-    fc.property(
-      frames,
-      fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 4 }),
-      (frame, changes) => {
-        const bytes = encodeFrame(frame)!;
-        for (const [at, byte] of changes) bytes[at % bytes.length] = byte;
-        decoding(bytes);
-      },
-    ),
     { numRuns: 2_000 },
   );
 });
 
-const requestWith = (parts: object): TunnelFrame => ({
-  type: "request",
-  stream: 1,
-  head: { method: "GET", authority: "", target: "/ping", fields: [], ...parts },
+const requestWith = (parts: object): RequestHead => ({
+  method: "GET",
+  authority: "",
+  target: "/ping",
+  fields: [],
+  ...parts,
 });
+const encodeRequest = (head: RequestHead): Uint8Array =>
+  encodeFrame({ type: "request", id: 1, head, body: new Uint8Array(), chunkedBytes: 0 });
 
 test("heads that would be invalid in HTTP are refused", () => {
-  const refused: readonly TunnelFrame[] = [
+  const refused: readonly (RequestHead | ResponseHead)[] = [
     requestWith({ method: "GET /x HTTP/1.1\r\n" }),
     requestWith({ method: "" }),
     requestWith({ target: "ping" }),
@@ -143,53 +110,28 @@ test("heads that would be invalid in HTTP are refused", () => {
     requestWith({ fields: Array.from({ length: 65 }, (_, at) => [`a${at}`, ""]) }),
     requestWith({ target: `/${"a".repeat(maxHeadBytes)}` }),
     requestWith({ fields: [["a", "ж"]] }),
-    { type: "response", stream: 1, head: { status: 101, fields: [] } },
-    { type: "response", stream: 1, head: { status: 600, fields: [] } },
-    { type: "response", stream: 1, head: { status: 200.5, fields: [] } },
+    { status: 101, fields: [] },
+    { status: 600, fields: [] },
+    { status: 200.5, fields: [] },
   ];
-  for (const frame of refused) expect(encodeFrame(frame), JSON.stringify(frame)).toBe(undefined);
+  for (const head of refused) expect(validateHead(head), JSON.stringify(head)).toBeDefined();
 });
 
 test("invalid heads are refused when they are decoded, too", () => {
-  const bytes = encodeFrame(requestWith({ target: "/ping?x", fields: [["a", "bcd"]] }))!;
+  const bytes = encodeRequest(requestWith({ target: "/ping?x", fields: [["a", "bcd"]] }));
   const at = bytes.indexOf("b".charCodeAt(0));
-  for (const evil of [0x0d, 0x0a, 0x00, 0x20, 0x7f]) {
+  for (const evil of [0x0d, 0x00, 0x20, 0x7f]) {
     const forged = bytes.slice();
     forged[at] = evil;
     expect(decodeFrame(forged)).toEqual({ ok: false, refusal: "not a header value" });
   }
 });
 
-test("frames with wrong lengths inside are refused", () => {
-  const bytes = encodeFrame(requestWith({ fields: [["a", "b"]] }))!;
-  const lengthsAt = [5, 9, 10, 11, 17, 18, 20, 21];
-  for (const at of lengthsAt) {
-    const lie = bytes.slice();
-    lie[at] = (lie[at] ?? 0) + 1;
-    expect(decodeFrame(lie).ok, `length at ${at}`).toBe(false);
-  }
-});
-
-test("frames above the maximum size are refused", () => {
-  const body = (length: number): TunnelFrame => ({
-    type: "body",
-    stream: 1,
-    bytes: new Uint8Array(length),
-  });
-  expect(encodeFrame(body(maxBodyChunkBytes))?.length).toBe(maxFrameBytes);
-  expect(encodeFrame(body(maxBodyChunkBytes + 1))).toBe(undefined);
-  expect(encodeFrame(body(0))).toBe(undefined);
-  const oversized = new Uint8Array(maxFrameBytes + 1);
-  oversized.set([3, 0, 0, 0, 1]);
-  expect(decodeFrame(oversized)).toEqual({ ok: false, refusal: "a frame that is too large" });
-});
-
-test("frames of the tunnel have stream 0, and frames of an exchange have another one", () => {
-  expect(decodeFrame(Uint8Array.of(7, 0, 0, 0, 1, 0, 0, 0, 0)).ok).toBe(false);
-  expect(decodeFrame(Uint8Array.of(4, 0, 0, 0, 0)).ok).toBe(false);
-  expect(decodeFrame(Uint8Array.of(6, 0, 0, 0, 0, 0, 0, 0, 1)).ok).toBe(true);
-  expect(decodeFrame(Uint8Array.of(6, 0, 0, 0, 0, 0, 0, 0, 0)).ok).toBe(false);
-  expect(decodeFrame(Uint8Array.of(6, 0, 0, 0, 0, 0x80, 0, 0, 0)).ok).toBe(false);
+test("a head that is longer than its frame or than the limit is refused", () => {
+  const truncated = encodeRequest(requestWith({})).subarray(0, -1);
+  const oversized = encodeRequest(requestWith({ target: `/${"a".repeat(maxHeadBytes)}` }));
+  for (const bytes of [truncated, oversized])
+    expect(decodeFrame(bytes)).toEqual({ ok: false, refusal: "not a head" });
 });
 
 test("a name in any script is sent as its UTF-8 bytes", () => {

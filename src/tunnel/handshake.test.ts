@@ -72,7 +72,7 @@ test("a nara only answers a challenge with the host that it called, the right ti
   expect(refusalOf(challengeText({ ...challenge, timeMs: nowMs + 90_000 }))).toMatchObject({
     refusal: "this clock is 90 s behind the relay's",
   });
-  const next = JSON.stringify({ ...JSON.parse(challengeText(challenge)), versions: [2] });
+  const next = JSON.stringify({ ...JSON.parse(challengeText(challenge)), versions: [1] });
   expect(refusalOf(next)).toMatchObject({ refusal: "the relay speaks another version" });
   const short = challengeText({ ...challenge, nonce: new Uint8Array(8) });
   expect(refusalOf(short)).toMatchObject({ ok: false });
@@ -82,7 +82,7 @@ test("invalid handshake messages are refused and never throw", () => {
   const texts = fc.oneof(
     fc.string(),
     fc.json(),
-    fc.json().map((text) => `{"version":1,"name":${text},"id":${text},"key":${text}}`),
+    fc.json().map((text) => `{"version":2,"name":${text},"id":${text},"key":${text}}`),
   );
   fc.assert(
     fc.property(texts, (text) => {
@@ -91,7 +91,7 @@ test("invalid handshake messages are refused and never throw", () => {
       expect(readWelcome(text).ok).toBe(false);
     }),
   );
-  expect(readAnswer(`{"version":1${" ".repeat(5_000)}}`, challenge, nowMs).ok).toBe(false);
+  expect(readAnswer(`{"version":2${" ".repeat(5_000)}}`, challenge, nowMs).ok).toBe(false);
 });
 
 test("a welcome names the nara's address, its village and its guides", () => {
@@ -105,7 +105,7 @@ test("a welcome names the nara's address, its village and its guides", () => {
   const { address } = welcome;
   const invalid = [{ name: "bob", key: "short" }, { name: "bob" }, null, 7];
   for (const guides of [undefined, "bob", invalid]) {
-    expect(readWelcome(JSON.stringify({ version: 1, address, guides }))).toEqual({
+    expect(readWelcome(JSON.stringify({ version: 2, address, guides }))).toEqual({
       ok: true,
       value: { address, village: 1, guides: [] },
     });

@@ -19,7 +19,7 @@ export const displacedReason = "opened again elsewhere";
 /** The close reason of a tunnel whose key has been erased. */
 export const erasedReason = "this nara has been erased";
 /** The frames of docs/reference/tunnel.md §3. */
-const tunnelVersion = 1;
+const tunnelVersion = 2;
 /** The same as for signed requests of the mesh (docs/reference/protocol/mesh-runtime-checkpoints.md §1). */
 const maxClockSkewMs = 30_000;
 /** Longest time between a challenge and its answer. */
@@ -29,6 +29,8 @@ export const addressKeptMs = 30_000;
 /** A name of 63 code points with 4 bytes each and a host of 255 characters fit easily. */
 export const maxHandshakeBytes = 4 * 1024;
 const nonceBytes = 32;
+/** Why a nara does not answer the challenge of a relay from another release. */
+export const otherVersionReason = "the relay speaks another version";
 /** The close reason of a server that offers no tunnels. */
 export const noMeshReason = "this server has no mesh";
 /** Go naras live there, and all naras of a server that has few. */
@@ -116,7 +118,7 @@ export function answerChallenge(
   ) {
     return refuse("the server at this address is not a relay");
   }
-  if (!versions.includes(tunnelVersion)) return refuse("the relay speaks another version");
+  if (!versions.includes(tunnelVersion)) return refuse(otherVersionReason);
   if (host !== calledHost) return refuse("the relay's challenge is meant for another host");
   const skewMs = nowMs - time;
   if (Math.abs(skewMs) > maxClockSkewMs) {

@@ -22,7 +22,7 @@ import {
 import { attacker, expectBoundedMemory, expectPage } from "./support/bystander.ts";
 import { foldersForFile } from "./support/fixtures.ts";
 import { expectLegacyData, writeLegacyData } from "./support/legacy-store.ts";
-import { call, keyOf, seedOf, startRelay, until } from "./support/relay.ts";
+import { call, keyOf, requestFrame, seedOf, startRelay, until } from "./support/relay.ts";
 
 const newFolder = foldersForFile();
 
@@ -86,13 +86,9 @@ test("a hostile server that has relayed the challenge can neither make nor repla
         1,
         message,
       ) ?? new Uint8Array();
-    const submit = async (stream: number, bytes: Uint8Array) => {
-      say(
-        { type: "request", stream, head: apiRequestHead(1) },
-        { type: "body", stream, bytes },
-        { type: "end", stream },
-      );
-      return (await until(() => frames.find((frame) => frame.stream === stream))).type;
+    const submit = async (id: number, bytes: Uint8Array) => {
+      say(requestFrame(id, apiRequestHead(1), bytes));
+      return (await until(() => frames.find((frame) => frame.id === id))).type;
     };
     return { encryptAs, submit };
   };

@@ -10,6 +10,7 @@ import {
   type JoinedNara,
   pingAnswerOf,
   type RunningRelay,
+  requestFrame,
   sourceOf,
   startRelay,
   until,
@@ -419,13 +420,18 @@ describe("with --allow-egress 127.0.0.1", () => {
       const peer = await forThisTest(startRawPeer(() => {}));
       const eve = await relay.openRawTunnel(`eve-${peer.port}`);
       const fields = length === undefined ? [] : [["content-length", length] as const];
+      const hidden = "GET /secret HTTP/1.1\r\nHost: a\r\n\r\n";
       eve.say(
-        { type: "request", stream: 1, head: { method, authority: peer.address, target, fields } },
-        { type: "body", stream: 1, bytes: Buffer.from("GET /secret HTTP/1.1\r\nHost: a\r\n\r\n") },
-        { type: "end", stream: 1 },
+        requestFrame(1, { method, authority: peer.address, target, fields }, Buffer.from(hidden)),
       );
-      await until(() => eve.frames.some(({ type }) => type === "cancel"));
-      expect(peer.heard.join("")).not.toContain("/secret");
+      const heard = () => peer.heard.join("");
+      if (method === "GET") {
+        await until(() => eve.frames.some(({ type }) => type === "cancel"));
+        expect(heard()).not.toContain("/secret");
+      } else {
+        await until(() => heard().endsWith(hidden));
+        expect(heard().match(/content-length.*/gi)).toEqual([`content-length: ${hidden.length}`]);
+      }
     },
   );
 

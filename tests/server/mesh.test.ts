@@ -175,7 +175,6 @@ describe("calls", () => {
       ]);
       expect(lastHeaders()).toEqual({
         ...forwarded,
-        "content-length": `${size}`,
         "x-nara-name": "zoë",
         "x-nara-source": expect.any(String),
       });

@@ -2,9 +2,10 @@
 import type { Socket } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import type { WebSocket } from "ws";
+import { limits } from "../../src/server/base/limits.ts";
 import { attacker, startWithBystander } from "./support/bystander.ts";
 import { startRawPeer } from "./support/peers.ts";
-import { call, dial, readToEnd, startRelay, until } from "./support/relay.ts";
+import { call, dial, readToEnd, requestFrame, startRelay, until } from "./support/relay.ts";
 
 const times = <Value>(count: number, make: (at: number) => Value): Value[] =>
   Array.from({ length: count }, (_, at) => make(at));
@@ -51,7 +52,7 @@ test("answers from outside in one-byte chunks disturb nobody", async () => {
 });
 
 test.each<[string, (socket: WebSocket) => void]>([
-  ["ping frames", (socket) => socket.send(Buffer.from([7, 0, 0, 0, 0, 0, 0, 0, 1]))],
+  ["ping frames", (socket) => socket.send(Buffer.from([5, 0, 0, 0, 0]))],
   ["WebSocket pings", (socket) => socket.ping()],
   ["one-byte fragments of a message", (socket) => socket.send(Buffer.from([3]), { fin: false })],
 ])("a flood of %s through a tunnel disturbs nobody", async (_, sendOne) => {
@@ -110,28 +111,28 @@ test("large requests to a nara that reads nothing do not fill the memory", async
   for (const socket of sockets) socket.destroy();
 });
 
-test("a call counts as memory also after its answer has begun, and ends when its caller leaves", async () => {
+test("a call and its half-sent answer count as memory, and end when its caller leaves", async () => {
   const { relay } = await startWithBystander();
   const deaf = await relay.openRawTunnel("mallory", { from: attacker });
   const caller = await relay.openRawTunnel("eve", { from: attacker });
   const requests = () => deaf.frames.filter(({ type }) => type === "request");
   const head = { method: "POST", authority: deaf.address, target: "/dm", fields: [] };
-  const piece = { type: "body", stream: 1, bytes: Buffer.alloc(16_000) } as const;
-  caller.say({ type: "request", stream: 1, head }, ...times(10, () => piece));
-  caller.say({ type: "end", stream: 1 });
-  const { stream } = await until(() => requests()[0]);
-  deaf.say({ type: "response", stream, head: { status: 200, fields: [] } });
-  deaf.say({ type: "body", stream, bytes: Buffer.from("x") });
-  await until(() => caller.frames.some(({ type }) => type === "body"));
+  const chunk = (id: number) => ({ type: "chunk", id, body: Buffer.alloc(16_000) }) as const;
+  caller.say(requestFrame(1, head, Buffer.alloc(0), 160_000), ...times(10, () => chunk(1)));
+  const { id } = await until(() => requests()[0]);
+  const ok = { status: 200, fields: [] };
+  deaf.say({ type: "response", id, head: ok, body: Buffer.alloc(0), chunkedBytes: 1_000_000 });
+  deaf.say(...times(10, () => chunk(id)));
+  await until(() => deaf.frames.filter(({ type }) => type === "ack").length === 10);
   const held = await relay.metric("held_bytes");
-  expect(held).toBeGreaterThan(160_000);
+  expect(held).toBeGreaterThan(2 * 160_000);
 
   const sockets = times(10, () => dial(deaf.address, attacker));
   for (const socket of sockets) socket.write(get);
   await until(() => requests().length === 11);
   expect(await relay.metric("held_bytes")).toBeGreaterThan(held + 160_000);
   for (const socket of sockets) socket.destroy();
-  caller.say({ type: "cancel", stream: 1, reason: "gone" });
+  caller.say({ type: "cancel", id: 1, reason: "gone" });
   await until(() => deaf.frames.filter(({ type }) => type === "cancel").length === 11);
   await until(async () => (await relay.metric("held_bytes")) < 1000);
 });
@@ -144,11 +145,9 @@ test("calls that pile up at a slow nara are refused before their source loses a 
   const head = { method: "GET", authority: slow.address, target: "/ping", fields: [] };
   const callers = [];
   for (let at = 0; at < 70; at++) callers.push(await relay.openRawTunnel(`kid-${at}`, { from }));
-  for (const { say } of callers)
-    for (const stream of times(64, (at) => 2 * at + 1))
-      say({ type: "request", stream, head }, { type: "end", stream });
+  for (const { say } of callers) say(...times(64, (at) => requestFrame(2 * at + 1, head)));
   const frames = [slow, ...callers].map((one) => one.frames);
-  await until(() => frames.flat().filter(({ type }) => type !== "end").length >= 70 * 64);
+  await until(() => frames.flat().length >= 70 * 64);
   expect(frames.flat().some(({ type }) => type === "cancel")).toBe(true);
   expect(await relay.metric("held_bytes")).toBeLessThan(70 * 1024 * 1024);
   expect(await relay.metric("tunnels")).toBe(71);
@@ -163,29 +162,54 @@ test("calls to a nara elsewhere count as connections of the caller, not of that 
   // More than the connections of one source, in groups that a tunnel may have open.
   const isRefused = () => mallory.frames.some(({ type }) => type === "cancel");
   for (let sent = 0; !isRefused(); sent += 60) {
-    const streams = times(60, (at) => 2 * (sent + at) + 1);
-    for (const stream of streams)
-      mallory.say({ type: "request", stream, head }, { type: "end", stream });
+    const ids = times(60, (at) => 2 * (sent + at) + 1);
+    mallory.say(...ids.map((id) => requestFrame(id, head)));
     await until(() => peer.heard.length > sent + 60 || isRefused());
-    for (const stream of streams) mallory.say({ type: "cancel", stream, reason: "gone" });
+    for (const id of ids) mallory.say({ type: "cancel", id, reason: "gone" });
   }
   await until(() => relay.server.stderr().includes(attacker));
   expect((await call(relay.address, { from: "127.0.0.1" })).status).toBe(200);
 });
 
-test("callers that read nothing do not fill the memory", async () => {
+test("half-sent requests do not fill the memory, and cost their sender no tunnel", async () => {
   const { relay, expectServiceDuring } = await startWithBystander();
+  const mallory = await relay.openRawTunnel("mallory", { from: attacker });
+  const head = { method: "POST", authority: mallory.address, target: "/dm", fields: [] };
+  const count = (wanted: string) => mallory.frames.filter(({ type }) => type === wanted).length;
+  const sendUntilRefused = async (): Promise<void> => {
+    for (let sent = 0; count("cancel") === 0; sent++) {
+      const id = 2 * sent + 1;
+      const chunks = times(100, () => ({ type: "chunk", id, body: Buffer.alloc(32_000) }) as const);
+      mallory.say(requestFrame(id, head, Buffer.alloc(0), 4_000_000), ...chunks);
+      await until(() => count("ack") === 100 * (sent + 1));
+    }
+  };
+  await expectServiceDuring(sendUntilRefused());
+  expect(await relay.metric("held_bytes")).toBeLessThan(70 * 1024 * 1024);
+  mallory.socket.terminate();
+  await until(async () => (await relay.metric("held_bytes")) < 1000);
+});
+
+test("callers that read nothing do not fill the memory, and cost the nara nothing", async () => {
+  const { relay, expectServiceDuring } = await startWithBystander();
+  const answer = { status: 200, headers: new Map(), body: new Uint8Array(12_000_000) };
+  const bob = await relay.join("bob", { handler: async () => answer });
+  const sockets = times(16, () => dial(bob.address, attacker).pause());
+  await Promise.all(sockets.map((socket) => write(socket, get)));
+  await expectServiceDuring(until(() => relay.server.stderr().includes(attacker)));
+  await until(async () => (await relay.metric("streams")) === 0);
+  expect(await relay.metric("held_bytes")).toBeLessThan(limits.source.memoryBytes);
+  expect((await call(bob.address, { from: "127.0.0.2" })).bytes).toHaveLength(answer.body.length);
+  for (const socket of sockets) socket.destroy();
+  await until(async () => (await relay.metric("held_bytes")) < 1000);
+});
+
+test("an answer above the limit is not read", async () => {
+  const { relay, expectService } = await startWithBystander();
   const answer = { status: 200, headers: new Map(), body: new Uint8Array(128_000_000) };
   const { address } = await relay.join("mallory", { from: attacker, handler: async () => answer });
-  const sockets = times(4, () => dial(address, attacker).pause());
-  await Promise.all(sockets.map((socket) => write(socket, get)));
-  // The small answers to the bystander must not count as progress.
-  const readMegabytes = async () => Math.floor((await relay.metric("response_bytes_total")) / 1e6);
-  await expectServiceDuring(untilStalled(readMegabytes));
-  // Most of these bytes are in the buffers of the kernel.
-  expect(await relay.metric("response_bytes_total")).toBeLessThan(answer.body.length);
-  for (const socket of sockets) socket.destroy();
-  await until(async () => (await relay.metric("streams")) === 0);
+  expect(await call(address)).toMatchObject({ status: 502, text: "no answer: too large\n" });
+  await expectService();
 });
 
 test("an endless answer to a nara that reads nothing is not read, and ends with the tunnel", async () => {
@@ -198,7 +222,7 @@ test("an endless answer to a nara that reads nothing is not read, and ends with 
   onTestFinished(peer.stop);
   const mallory = await relay.openRawTunnel("mallory", { from: attacker });
   const head = { method: "GET", authority: peer.address, target: "/coordinates", fields: [] };
-  mallory.say({ type: "request", stream: 1, head }, { type: "end", stream: 1 });
+  mallory.say(requestFrame(1, head));
   await until(() => written > 0);
   await expectServiceDuring(untilStalled(() => written));
   // Most of these bytes are in the buffers of the kernel.
@@ -213,18 +237,12 @@ test("an answer with a wrong length cannot add a second answer, and disturbs nob
   const bytes = Buffer.from("HTTP/1.1 200 OK\r\nContent-Type: text/html\r\n\r\n<script>");
   for (const length of ["0", "1", "999", "-1", "1, 2"]) {
     mallory.frames.length = 0;
-    const calling = call(mallory.address).then(
-      ({ status }) => status,
-      () => "cut off",
-    );
-    const { stream } = await until(() => mallory.frames.find(({ type }) => type === "request"));
-    mallory.say({
-      type: "response",
-      stream,
-      head: { status: 200, fields: [["content-length", length]] },
-    });
-    mallory.say({ type: "body", stream, bytes }, { type: "end", stream });
-    expect([502, "cut off"], length).toContain(await calling);
+    const calling = call(mallory.address);
+    const { id } = await until(() => mallory.frames.find(({ type }) => type === "request"));
+    const head = { status: 200, fields: [["content-length", length] as const] };
+    mallory.say({ type: "response", id, head, body: bytes, chunkedBytes: 0 });
+    const { headers, text } = await calling;
+    expect([headers["content-length"], text], length).toEqual([`${bytes.length}`, `${bytes}`]);
   }
   await expectService();
 });

@@ -26,7 +26,7 @@ test("each challenge has a new nonce, the called host and the time", async () =>
   const [one, two] = await Promise.all(
     [1, 2].map(async () => JSON.parse(await relay.connectRaw("127.0.0.2").challenge)),
   );
-  expect(one).toMatchObject({ versions: [1], host: relay.address });
+  expect(one).toMatchObject({ versions: [2], host: relay.address });
   expect(Buffer.from(one.nonce, "base64")).toHaveLength(32);
   expect(one.nonce).not.toBe(two.nonce);
   expect(Math.abs(one.time - Date.now())).toBeLessThan(30_000);
@@ -35,7 +35,7 @@ test("each challenge has a new nonce, the called host and the time", async () =>
 test("the welcome has an address, and names the residents as guides", async () => {
   const welcome = await relay.openRawTunnel("alice");
   expect(welcome).toMatchObject({
-    version: 1,
+    version: 2,
     address: expect.stringMatching(/^127\.0\.0\.1:\d+$/),
   });
   expect(welcome.guides).toHaveLength(2);
@@ -46,7 +46,7 @@ const neutralPoint = Buffer.concat([Buffer.from([1]), Buffer.alloc(31)]);
 test.each<[string, (challenge: string) => string | Buffer]>([
   ["no JSON", () => "hello"],
   ["a binary message", (challenge) => Buffer.from(answerTo(challenge, "eve"))],
-  ["another version", (challenge) => changed(answerTo(challenge, "eve"), { version: 2 })],
+  ["another version", (challenge) => changed(answerTo(challenge, "eve"), { version: 1 })],
   ["an altered name", (challenge) => changed(answerTo(challenge, "eve"), { name: "eva" })],
   ["an altered id", (challenge) => changed(answerTo(challenge, "eve"), { id: "Bob" })],
   [
@@ -98,7 +98,7 @@ test.each<[string, string | Buffer]>([
   ["a text message", "{}"],
   ["an empty frame", Buffer.alloc(0)],
   ["an unknown frame", Buffer.from([99, 0, 0, 0, 1])],
-  ["a window above the full size", Buffer.from([6, 0, 0, 0, 0, 0x7f, 0xff, 0xff, 0xff])],
+  ["an ack for nothing", Buffer.from([6, 0, 0, 0, 0])],
   ["a message larger than any frame", Buffer.alloc(1_000_000, 3)],
 ])("%s after the welcome closes the tunnel", async (what, message) => {
   const { socket, closed } = await relay.openRawTunnel("rude", { from: sourceOf(what) });

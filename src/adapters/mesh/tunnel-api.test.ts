@@ -1,21 +1,15 @@
 import { expect, test, vi } from "vitest";
-import { refuse } from "../../nara/base/outcome.ts";
+import { accept, refuse } from "../../nara/base/outcome.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
-import type { Streams } from "../../tunnel/streams.ts";
+import type { Tunnel } from "../../tunnel/tunnel.ts";
 import { createTunnelApi } from "./tunnel-api.ts";
 
 const key = new Uint8Array(32).fill(9);
 /** Responds without knowing the session key. */
-const forger: Pick<Streams, "open"> = {
-  open(_head, listener) {
-    listener.onHead?.({ status: 200, fields: [] });
-    queueMicrotask(() => {
-      listener.onBody(utf8('{"ok":true,"value":[]}'));
-      listener.onEnd();
-    });
-    return { respond: vi.fn(), write: vi.fn(), end: vi.fn(), cancel: vi.fn(), consumed: vi.fn() };
-  },
+const forger: Pick<Tunnel, "request"> = {
+  request: async () =>
+    accept({ head: { status: 200, fields: [] }, body: utf8('{"ok":true,"value":[]}') }),
 };
 
 test("a request waits a few seconds for a connection, and accepts no forged response", async () => {

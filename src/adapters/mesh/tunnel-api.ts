@@ -18,19 +18,18 @@ import {
   focusStatus,
   maxApiBodyBytes,
 } from "../../tunnel/relay-requests.ts";
-import { type Streams, streamLimits } from "../../tunnel/streams.ts";
-import { sendWholeRequest, type WholeResponse } from "../../tunnel/whole-bodies.ts";
+import type { CallResponse, Tunnel } from "../../tunnel/tunnel.ts";
 
 const connectTimeoutMs = 8000;
-/** The longest time that a tunnel allows: a full segment needs 13 kbit/s. Its heartbeat detects a dead link sooner. */
-const bounds = { timeoutMs: streamLimits.exchangeTimeoutMs, maxBytes: maxApiBodyBytes };
+/** The timeout is the longest that a tunnel allows: a full segment needs 13 kbit/s. Its heartbeat detects a dead link sooner. */
+const options = { maxResponseBytes: maxApiBodyBytes };
 
 type Closed = "disconnected" | "unsupported" | "stopped";
 type Link =
   | { readonly state: Closed }
   | {
       readonly state: "connected";
-      readonly streams: Pick<Streams, "open">;
+      readonly tunnel: Pick<Tunnel, "request">;
       readonly cipher: ApiCipher;
       sequence: number;
     };
@@ -38,9 +37,9 @@ type Link =
 export interface TunnelApi {
   readonly server: ServerApi;
   /** @param sessionKey from the welcome */
-  onOpen(streams: Pick<Streams, "open">, sessionKey: Uint8Array | undefined): void;
+  onOpen(tunnel: Pick<Tunnel, "request">, sessionKey: Uint8Array | undefined): void;
   onClosed(state: Closed): void;
-  handleMailNotification(): Promise<WholeResponse>;
+  handleMailNotification(): CallResponse;
 }
 
 export function createTunnelApi(
@@ -76,10 +75,10 @@ export function createTunnelApi(
     if (link.state === "unsupported") return refuse("unsupported");
     if (link.state !== "connected") return refuse("unavailable");
     link.sequence += 1;
-    const { streams, cipher, sequence } = link;
+    const { tunnel, cipher, sequence } = link;
     const body = cipher.encryptRequest(sequence, { method, params });
     if (body.length > maxApiBodyBytes) return refuse("invalid");
-    const response = await sendWholeRequest(streams, apiRequestHead(sequence), body, bounds);
+    const response = await tunnel.request(apiRequestHead(sequence), body, options);
     if (!response.ok) return refuse("unavailable");
     const result: v.GenericSchema<unknown, ApiResult<typeof method>> = apiMethods[method].result;
     const schema = v.variant("ok", [
@@ -101,14 +100,14 @@ export function createTunnelApi(
         isFocused = focused;
       },
     },
-    onOpen(streams, sessionKey) {
+    onOpen(tunnel, sessionKey) {
       const cipher = seed && sessionKey && deriveClientCipher(seed, sessionKey);
       setLink(
-        cipher ? { state: "connected", streams, cipher, sequence: 0 } : { state: "unsupported" },
+        cipher ? { state: "connected", tunnel, cipher, sequence: 0 } : { state: "unsupported" },
       );
     },
     onClosed: (closed) => setLink({ state: closed }),
-    async handleMailNotification() {
+    handleMailNotification() {
       newMail.notify();
       const status = isFocused ? focusStatus.focused : focusStatus.away;
       return { head: { status, fields: [] }, body: new Uint8Array() };

@@ -1,10 +1,11 @@
 import { expect, test } from "vitest";
 import { msOf } from "../../nara/base/nanoseconds.ts";
+import { textAnswer } from "../../nara/mesh/http.ts";
 import { createVirtualClock, type VirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { challengeText, welcomeText } from "../../tunnel/handshake.ts";
 import { createNobleCrypto } from "../crypto/noble-crypto.ts";
 import { createSystemRandom } from "../random.ts";
-import { createTunnelClient, type TunnelClient } from "./tunnel-client.ts";
+import { createTunnelClient, limitRunning, type TunnelClient } from "./tunnel-client.ts";
 
 test("two browsers with the same soul close each other's tunnels at most about once a minute", async () => {
   const clock = createVirtualClock();
@@ -62,6 +63,17 @@ test("a tunnel that waits reconnects as soon as the server is known to answer", 
   expect(opened).toBe(before + 1);
 });
 
+test("a nara that meets another version of the tunnel needs an update", () => {
+  const socket = Object.assign(new EventTarget(), { close: () => {} });
+  const client = createAlicesClient(createVirtualClock(), () => socket as unknown as WebSocket);
+  expect(client.needsUpdate()).toBe(false);
+  const challenge = challengeText({ nonce: new Uint8Array(32), host: "relay.example", timeMs: 1 });
+  const data = JSON.stringify({ ...JSON.parse(challenge), versions: [99] });
+  socket.dispatchEvent(Object.assign(new Event("message"), { data }));
+  expect(client.needsUpdate()).toBe(true);
+  client.stop();
+});
+
 function createAlicesClient(clock: VirtualClock, openSocket: () => WebSocket): TunnelClient {
   const keyPair = createNobleCrypto().keyPair(new Uint8Array(32));
   return createTunnelClient({
@@ -72,3 +84,17 @@ function createAlicesClient(clock: VirtualClock, openSocket: () => WebSocket): T
     openSocket,
   });
 }
+
+test("a page refuses requests while too many of its handlers have not returned", async () => {
+  const running: (() => void)[] = [];
+  const answer = limitRunning(
+    () => new Promise((resolve) => running.push(() => resolve(textAnswer(200, "ok")))),
+  );
+  const request = { method: "POST", target: "/dm", headers: new Map(), body: new Uint8Array() };
+  const answers = Array.from({ length: 2_000 }, () => answer(request));
+  expect(running).toHaveLength(1_024);
+  for (const finish of running.splice(0)) finish();
+  expect((await Promise.all(answers)).at(-1)?.status).toBe(503);
+  void answer(request);
+  expect(running).toHaveLength(1);
+});

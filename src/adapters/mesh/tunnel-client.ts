@@ -6,8 +6,10 @@
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Guide, MeshHandler, MeshTransport } from "../../nara/base/mesh-transport.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
+import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
 import type { ServerApi } from "../../nara/base/server-api.ts";
+import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { createServing } from "../../nara/mesh/serving.ts";
 import {
   answerChallenge,
@@ -15,27 +17,39 @@ import {
   erasedReason,
   firstVillage,
   noMeshReason,
+  otherVersionReason,
   readWelcome,
   type TunnelIdentity,
   tunnelProtocol,
   type VillageWish,
   type Welcome,
 } from "../../tunnel/handshake.ts";
-import { directoryTarget, isMailNotification, ownersTarget } from "../../tunnel/relay-requests.ts";
-import { createStreams, type Streams } from "../../tunnel/streams.ts";
-import { serveWholeRequest, type WholeResponse } from "../../tunnel/whole-bodies.ts";
-import { createTunnelApi } from "./tunnel-api.ts";
 import {
-  createDirectoryReader,
-  createNaraRequestMemory,
-  createTunnelLeaveChau,
-  createTunnelSend,
-  limitRunning,
-  serveExchange,
-} from "./tunnel-exchanges.ts";
+  toCallResponse,
+  toMeshRequest,
+  toMeshResult,
+  toRequestHead,
+} from "../../tunnel/mesh-messages.ts";
+import {
+  directoryTarget,
+  isMailNotification,
+  keptChauPath,
+  maxDirectoryBytes,
+  ownersTarget,
+  readDirectory,
+  relayAuthority,
+} from "../../tunnel/relay-requests.ts";
+import { type Call, createTunnel, type Tunnel, tunnelLimits } from "../../tunnel/tunnel.ts";
+import { createTunnelApi } from "./tunnel-api.ts";
 
 const firstRetryMs = 1_000;
 const longestRetryMs = 60_000;
+/** The same as for every request over the mesh (docs/reference/protocol/mesh-runtime-checkpoints.md §1). */
+const relayTimeoutMs = 5000;
+/** What a running handler counts besides the body of its request. */
+const bytesPerRequest = 64 * 1024;
+/** Enough for 1024 short requests, or 15 of the largest. */
+const maxRunningBytes = 16 * tunnelLimits.requestBodyBytes;
 
 /**
  * Why there is no tunnel.
@@ -79,6 +93,8 @@ export interface TunnelClient extends MeshTransport {
   isDisplaced(): boolean;
   /** Whether the server has erased this nara. Then the tunnel does not reconnect. */
   isErased(): boolean;
+  /** Whether the relay belongs to another release, so that this program needs an update. */
+  needsUpdate(): boolean;
   /** The server answers again, so a closed tunnel need not wait before it reconnects. */
   reconnectNow(): void;
   /** Closes the tunnel and does not reconnect. */
@@ -90,7 +106,7 @@ export function createTunnelClient(
   settings: TunnelSettings,
 ): TunnelClient & { readonly server: ServerApi } {
   const { clock, random } = settings;
-  let streams: Streams | undefined;
+  let tunnel: Tunnel | undefined;
   let address = "";
   let village = 0;
   let guides: readonly Guide[] = [];
@@ -106,21 +122,28 @@ export function createTunnelClient(
   let stopRetry: Cancel | undefined;
   let closeTunnel: (reason: string) => void = () => {};
 
+  const serve: Call = async (head, body) => {
+    if (isMailNotification(head)) return accept(api.handleMailNotification());
+    const handler = serving.handler();
+    if (handler === undefined) return refuse("failed");
+    return accept(toCallResponse(await handler(toMeshRequest(head, body))));
+  };
+
   const attempt = (): void => {
     stopRetry = undefined;
-    closeTunnel = openTunnel(settings, serving.handler, {
+    closeTunnel = openTunnel(settings, {
       wish: settings.inVillage && { ...settings.inVillage, village },
-      onMail: api.handleMailNotification,
+      serve,
       onOpen: (opened, welcome) => {
         openedAtMs = clock.monotonicMs();
-        streams = opened;
+        tunnel = opened;
         ({ address, village, guides } = welcome);
         trouble = "";
         api.onOpen(opened, welcome.sessionKey);
         changes.notify();
       },
       onClosed: (reason, code = 0) => {
-        streams = undefined;
+        tunnel = undefined;
         [trouble, lastEnd] = [reason, endOfCode[code] ?? "lost"];
         api.onClosed(reason === noMeshReason ? "unsupported" : "disconnected");
         changes.notify();
@@ -137,13 +160,30 @@ export function createTunnelClient(
   };
   attempt();
 
-  const readDirectory = createDirectoryReader(() => streams);
+  const requestRelay = (method: string, target: string, body = "") =>
+    tunnel?.request({ method, authority: relayAuthority, target, fields: [] }, utf8(body), {
+      timeoutMs: relayTimeoutMs,
+      maxResponseBytes: maxDirectoryBytes,
+    });
+  const fetchDirectory = async (target: string) => {
+    const response = await requestRelay("GET", target);
+    if (!response?.ok || response.value.head.status !== 200) return undefined;
+    return readDirectory(fromUtf8(response.value.body));
+  };
+
   return {
     server: api.server,
-    send: createTunnelSend(() => streams),
-    hints: async (name) => (await readDirectory(directoryTarget(name))) ?? [],
-    findOwners: (names) => readDirectory(ownersTarget(names)),
-    leaveChau: createTunnelLeaveChau(() => streams),
+    async send(baseUrl, request, { deadlineMs, maxBodyBytes }) {
+      if (tunnel === undefined)
+        return refuse({ type: "unreachable", why: "there is no connection to the relay" });
+      const options = { timeoutMs: deadlineMs, maxResponseBytes: maxBodyBytes };
+      return toMeshResult(
+        await tunnel.request(toRequestHead(request, baseUrl), request.body, options),
+      );
+    },
+    hints: async (name) => (await fetchDirectory(directoryTarget(name))) ?? [],
+    findOwners: (names) => fetchDirectory(ownersTarget(names)),
+    leaveChau: (event) => void requestRelay("POST", keptChauPath, event),
     village: () => village || firstVillage,
     guides: () => guides,
     serve: (handler) => serving.serve(limitRunning(handler)),
@@ -151,6 +191,7 @@ export function createTunnelClient(
     trouble: () => trouble,
     isDisplaced: () => trouble === displacedReason,
     isErased: () => trouble === erasedReason,
+    needsUpdate: () => trouble === otherVersionReason,
     lastEnd: () => lastEnd,
     onChange: changes.add,
     reconnectNow: () => {
@@ -170,8 +211,8 @@ export function createTunnelClient(
 
 interface TunnelAttempt {
   readonly wish: VillageWish | undefined;
-  onOpen(streams: Streams, welcome: Welcome): void;
-  onMail(): Promise<WholeResponse>;
+  readonly serve: Call;
+  onOpen(tunnel: Tunnel, welcome: Welcome): void;
   /** Called once. @param code of the close frame, if the relay has sent one */
   onClosed(reason: string, code?: number): void;
 }
@@ -181,21 +222,16 @@ interface TunnelAttempt {
  *
  * @returns closes the tunnel.
  */
-function openTunnel(
-  settings: TunnelSettings,
-  handler: () => MeshHandler | undefined,
-  attempt: TunnelAttempt,
-): (reason: string) => void {
+function openTunnel(settings: TunnelSettings, attempt: TunnelAttempt): (reason: string) => void {
   const { url, identity, clock } = settings;
   const open = settings.openSocket ?? ((at, protocol) => new WebSocket(at, protocol));
   let step: "challenge" | "welcome" | "open" = "challenge";
-  const requestMemory = createNaraRequestMemory();
-  let streams: Streams | undefined;
+  let tunnel: Tunnel | undefined;
   let isClosed = false;
   const onEnded = (reason: string, code?: number): void => {
     if (isClosed) return;
     isClosed = true;
-    streams?.connectionLost(reason);
+    tunnel?.dispose();
     attempt.onClosed(reason, code);
   };
   let socket: WebSocket;
@@ -206,55 +242,67 @@ function openTunnel(
     return onEnded;
   }
   socket.binaryType = "arraybuffer";
-  const failWith = (reason: string) => {
+  const close = (reason: string) => {
     socket.close(1000);
     onEnded(reason);
   };
-  const startStreams = (welcome: Welcome): void => {
+  const onWelcome = (welcome: Welcome): void => {
     step = "open";
-    streams = createStreams({
+    tunnel = createTunnel({
       side: "nara",
       clock,
-      transport: {
+      socket: {
         send: (frame) => {
           if (socket.readyState === socket.OPEN) socket.send(frame as Uint8Array<ArrayBuffer>);
         },
         unsentBytes: () => socket.bufferedAmount,
-        close: () => socket.close(1000),
+        close,
       },
-      serve: (head, exchange) =>
-        isMailNotification(head)
-          ? serveWholeRequest(exchange, 0, attempt.onMail)
-          : serveExchange(handler(), requestMemory, head, exchange),
-      onClosed: (reason) => onEnded(reason),
+      serve: attempt.serve,
     });
-    attempt.onOpen(streams, welcome);
+    attempt.onOpen(tunnel, welcome);
   };
   const onText = (text: string) => {
     if (step === "challenge") {
       const nowMs = msOf(clock.nowNs());
       const answer = answerChallenge(text, identity, new URL(url).host, nowMs, attempt.wish);
-      if (!answer.ok) return failWith(answer.refusal);
+      if (!answer.ok) return close(answer.refusal);
       step = "welcome";
       return socket.send(answer.value);
     }
     const welcome = readWelcome(text);
-    if (step !== "welcome" || !welcome.ok) return failWith("the relay sent an invalid welcome");
-    startStreams(welcome.value);
+    if (step !== "welcome" || !welcome.ok) return close("the relay sent an invalid welcome");
+    onWelcome(welcome.value);
   };
   socket.addEventListener("message", ({ data }: MessageEvent<unknown>) => {
     if (isClosed) return;
     if (typeof data === "string") onText(data);
-    else if (data instanceof ArrayBuffer && streams !== undefined) {
-      streams.receive(new Uint8Array(data));
-    } else failWith("the server at this address is not a relay");
+    else if (data instanceof ArrayBuffer && tunnel !== undefined) {
+      tunnel.receive(new Uint8Array(data));
+    } else close("the server at this address is not a relay");
   });
   socket.addEventListener("error", () => {});
   socket.addEventListener("close", ({ reason, code }) => {
     onEnded(reason === "" ? "the connection to the relay was lost" : reason, code);
   });
-  return (reason) => {
-    streams?.close(reason);
-    failWith(reason);
+  return close;
+}
+
+/**
+ * Limits the memory of requests until their handlers return. A caller can cancel its exchange earlier,
+ * and then open the next one. For residents, the server counts this memory for each client IP.
+ */
+export function limitRunning(handler: MeshHandler): MeshHandler {
+  let runningBytes = 0;
+  return async (request) => {
+    const bytes = bytesPerRequest + request.body.length;
+    if (runningBytes + bytes > maxRunningBytes)
+      return { status: 503, headers: new Map(), body: new Uint8Array() };
+    runningBytes += bytes;
+    try {
+      return await handler(request);
+    } finally {
+      runningBytes -= bytes;
+    }
   };
 }

@@ -16,9 +16,8 @@ import { pingAnswer } from "../../nara/mesh/endpoints/peer-info.ts";
 import { jsonUtf8 } from "../../nara/mesh/http.ts";
 import { isMeshRequest } from "../../nara/mesh/protocol.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
-import { type CancelReason, faultOfHead, type RequestHead } from "../../tunnel/frames.ts";
-import { streamLimits } from "../../tunnel/streams.ts";
-import type { WholeResponse } from "../../tunnel/whole-bodies.ts";
+import { type CancelReason, type RequestHead, validateHead } from "../../tunnel/frames.ts";
+import { type CallResponse, type CallResult, tunnelLimits } from "../../tunnel/tunnel.ts";
 import type { PushEgress } from "../api/push.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
@@ -26,13 +25,7 @@ import { type Authority, parseAuthority } from "../base/network-address.ts";
 import type { Source, Sources } from "../entry/sources.ts";
 import type { NaraKey } from "../plaza/kept-chaus.ts";
 import type { Announcements } from "./announcements.ts";
-import {
-  answerOf,
-  type CallResult,
-  fieldsFromRaw,
-  promisedLength,
-  requestFields,
-} from "./calls.ts";
+import { fieldsFromRaw, forwardedFields } from "./calls.ts";
 import {
   type EgressHint,
   type EgressList,
@@ -98,9 +91,7 @@ export function createEgress(parts: EgressParts): Egress {
     const target = parseAuthority(head.authority);
     if (target === undefined) return refused("no address", "unreachable");
     // Some servers do not read the body of a GET, and would take it for another request.
-    const isBodyWrong = head.method === "GET" && body.length > 0;
-    if (isBodyWrong || (promisedLength(head.fields) ?? body.length) !== body.length)
-      return refused("an invalid length", "failed");
+    if (head.method === "GET" && body.length > 0) return refused("an invalid length", "failed");
     if (isListed(target, target.host)) return accept(target);
     if (!announced.has(target.text)) {
       // The nara there may have sent its hey_there before this server started.
@@ -180,22 +171,22 @@ export function createEgress(parts: EgressParts): Egress {
             authority: target.value,
             address: address.value,
             localAddress: parts.localAddressOf(name, address.value),
-            timeoutMs: streamLimits.exchangeTimeoutMs,
+            timeoutMs: tunnelLimits.exchangeTimeoutMs,
             maxAnswerBytes: maxBatchBytes,
           });
     if (!answer.ok) return refused(answer.refusal, answer.refusal);
     metrics.add("egress_requests", 1);
     metrics.add("egress_bytes", body.length + answer.value.body.length);
-    return accept(answerOf(answer.value));
+    return answer;
   };
 }
 
-export function jsonAnswer(body: Uint8Array, type = jsonUtf8): WholeResponse {
-  const length = ["content-length", String(body.length)] as const;
-  return { head: { status: 200, fields: [["content-type", type], length] }, body };
-}
+export const jsonAnswer = (body: Uint8Array, type = jsonUtf8): CallResponse => ({
+  head: { status: 200, fields: [["content-type", type]] },
+  body,
+});
 
-function readPing({ head, body }: WholeResponse): PingedNara | undefined {
+function readPing({ head, body }: CallResponse): PingedNara | undefined {
   const read = decodeGoStream(pingAnswer, fromUtf8(body));
   if (head.status !== 200 || !read.ok) return undefined;
   const { from: name, public_key: publicKey } = read.value;
@@ -276,6 +267,10 @@ export interface OutgoingRequest extends Pick<RequestHead, "method" | "target" |
   readonly maxAnswerBytes: number;
 }
 
+/** Other servers get only the headers that naras send each other. */
+const isMeshHeader = (name: string): boolean =>
+  name === "content-type" || name.startsWith("x-nara-");
+
 /**
  * Sends one request to a server that may be hostile, and follows no redirect. The connection counts for the
  * caller, and the arriving response for the client IP that sends it. Never rejects.
@@ -283,7 +278,7 @@ export interface OutgoingRequest extends Pick<RequestHead, "method" | "target" |
 const requestOverHttp = (
   sources: Sources,
   { caller, authority, address, localAddress, method, body, ...outgoing }: OutgoingRequest,
-): Promise<Outcome<WholeResponse, CancelReason>> =>
+): Promise<CallResult> =>
   new Promise((resolve) => {
     const sent = (outgoing.usesTls ? requestOverTls : request)({
       // A new connection, because the checked address is valid for this request only.
@@ -294,7 +289,7 @@ const requestOverHttp = (
       method,
       path: outgoing.target,
       headers: {
-        ...Object.fromEntries(requestFields(outgoing.fields)),
+        ...Object.fromEntries(outgoing.fields.filter(([name]) => isMeshHeader(name))),
         ...(method !== "GET" && { "content-length": body.length }),
         host: authority.text,
         connection: "close",
@@ -305,7 +300,7 @@ const requestOverHttp = (
     const sender = sources.at(address);
     const hold = sender.hold();
     let lossReason: CancelReason = "unreachable";
-    const finish = (outcome: Outcome<WholeResponse, CancelReason>): void => {
+    const finish = (outcome: CallResult): void => {
       resolve(outcome);
       clearTimeout(deadline);
       sent.destroy();
@@ -329,9 +324,10 @@ const requestOverHttp = (
     sent.on("close", () => lossReason === "unreachable" && fail(lossReason));
     sent.on("response", (response) => {
       lossReason = "failed";
-      const head = { status: response.statusCode ?? 0, fields: fieldsFromRaw(response.rawHeaders) };
+      const fields = forwardedFields(fieldsFromRaw(response.rawHeaders));
+      const head = { status: response.statusCode ?? 0, fields };
       response.on("error", () => fail("failed"));
-      if (faultOfHead(head) !== undefined) return fail("failed");
+      if (validateHead(head) !== undefined) return fail("failed");
       response.on("data", (piece: Buffer) => {
         received.push(piece);
         if (received.length() > outgoing.maxAnswerBytes) fail("too large");

@@ -3,13 +3,20 @@
  * without changing what was signed. Node's strict parser refuses requests that two programs could understand
  * differently.
  */
-import type { IncomingMessage, Server, ServerResponse } from "node:http";
+import type { IncomingMessage, OutgoingHttpHeaders, Server } from "node:http";
 import {
   type CancelReason,
-  faultOfHead,
   type HeadFields,
   type ResponseHead,
+  validateHead,
 } from "../../tunnel/frames.ts";
+import {
+  type Call,
+  type CallResponse,
+  type CallResult,
+  type CancelToken,
+  signalCancel,
+} from "../../tunnel/tunnel.ts";
 import { limits } from "../base/limits.ts";
 import type { Metrics } from "../base/metrics.ts";
 import {
@@ -21,15 +28,7 @@ import {
 } from "../entry/http-server.ts";
 import type { RequestRules } from "../entry/request-rules.ts";
 import { overLimit, type Source, type Sources } from "../entry/sources.ts";
-import {
-  type Call,
-  type CallAnswer,
-  type CallResult,
-  fieldsFromRaw,
-  mayBeginCall,
-  occurrences,
-  promisedLength,
-} from "./calls.ts";
+import { fieldsFromRaw, forwardedFields, mayBeginCall } from "./calls.ts";
 
 export interface IngressParts {
   readonly sources: Sources;
@@ -43,7 +42,7 @@ const statusOfCancel: Readonly<Record<CancelReason, number>> = {
   gone: 502,
   deadline: 504,
   busy: 503,
-  "too large": 413,
+  "too large": 502,
   failed: 502,
   forbidden: 403,
   unreachable: 503,
@@ -72,13 +71,15 @@ async function answerCaller(parts: IngressParts, httpCall: HttpCall): Promise<vo
     refuseRequest(response, status, why);
   };
   const { method = "", url: target = "", rawHeaders } = request;
-  const head = { method, target, authority: hostOf(request), fields: fieldsFromRaw(rawHeaders) };
-  const fault = occurrences(rawHeaders, "host") > 1 ? "the same header twice" : faultOfHead(head);
-  if (fault !== undefined) return refuse(400, fault);
+  const fields = fieldsFromRaw(rawHeaders);
+  const head = { method, target, authority: hostOf(request), fields: forwardedFields(fields) };
+  const hasTwoHosts = fields.filter(([name]) => name === "host").length > 1;
+  const error = hasTwoHosts ? "the same header twice" : validateHead(head);
+  if (error !== undefined) return refuse(400, error);
 
-  const leaving = new AbortController();
-  response.on("close", () => response.writableFinished || leaving.abort());
-  const result = await parts.call(source, head, body, leaving.signal);
+  const token: CancelToken = { isCancelled: false };
+  response.on("close", () => signalCancel(token));
+  const result = await parts.call(source, head, body, token);
   if (result === undefined) return refuse(421, "nobody has this address");
   if (!result.ok) {
     const why =
@@ -86,47 +87,16 @@ async function answerCaller(parts: IngressParts, httpCall: HttpCall): Promise<vo
     return refuse(statusOfCancel[result.refusal], why);
   }
   const answer = result.value;
-  const faultyAnswer = faultOfAnswer(answer.head);
-  if (faultyAnswer !== undefined || response.closed) answer.cancel();
-  if (faultyAnswer !== undefined) return refuse(502, faultyAnswer);
-  response.writeHead(answer.head.status, answerHeaders(answer.head));
-  const sentBytes = await sendBody(answer, response, source);
-  if (sentBytes === undefined) return parts.metrics.refuse("an answer that was cut short");
+  const invalidAnswer = validateAnswer(answer.head);
+  if (invalidAnswer !== undefined) return refuse(502, invalidAnswer);
+  // A body above the socket's own buffer stays in memory until the caller has read it.
+  const { length } = answer.body;
+  if (length > request.socket.writableHighWaterMark && !holdUntilClosed(source, response)(length))
+    return refuse(503, overLimit.memory);
+  response.writeHead(answer.head.status, answerHeaders(answer)).end(answer.body);
   parts.metrics.add("requests", 1);
   parts.metrics.add("request_bytes", body.length);
-  parts.metrics.add("response_bytes", sentBytes);
-}
-
-/** Closes the connection if the body breaks off or has not the promised length. Then the result is undefined. */
-async function sendBody(
-  answer: CallAnswer,
-  response: ServerResponse,
-  source: Source,
-): Promise<number | undefined> {
-  const promised = response.req.method === "HEAD" ? undefined : promisedLength(answer.head.fields);
-  const hold = holdUntilClosed(source, response);
-  let wake = (): void => {};
-  response.on("drain", () => wake());
-  response.on("close", () => {
-    answer.cancel();
-    wake();
-  });
-  for (let sent = 0; ; ) {
-    const piece = await answer.read();
-    if (piece === "end" && sent === (promised ?? sent)) {
-      response.end();
-      return sent;
-    }
-    if (typeof piece === "string" || sent + piece.length > (promised ?? Infinity)) break;
-    sent += piece.length;
-    if (response.write(piece)) continue;
-    if (!hold(piece.length)) break;
-    await new Promise<void>((onRoom) => {
-      wake = onRoom;
-    });
-  }
-  response.destroy();
-  return undefined;
+  parts.metrics.add("response_bytes", length);
 }
 
 /** Some Go programs add the mesh's port to an address that has one, and send `Host: 127.0.0.1:7501:7433`. */
@@ -146,12 +116,11 @@ const knownType = /^(application\/json|text\/plain)(; ?charset=utf-8)?$/i;
  * name. So a browser must not run it, show it as a page, follow its redirect or store it
  * (docs/reference/server.md, The mesh).
  */
-function faultOfAnswer({ status, fields }: ResponseHead): string | undefined {
+function validateAnswer({ status, fields }: ResponseHead): string | undefined {
   // Naras send 200, errors, and 307 from `/peer/query`. Browsers react to the other statuses below
   // 400.
   if (status !== 200 && status !== 307 && status < 400)
     return "an answer with a status that naras do not send";
-  if (Number.isNaN(promisedLength(fields))) return "an answer that is no HTTP";
   return knownType.test(typeOf(fields))
     ? undefined
     : "an answer with a content type that naras do not send";
@@ -161,15 +130,17 @@ function faultOfAnswer({ status, fields }: ResponseHead): string | undefined {
  * The headers of an allowed answer. `location` is left out, because it could lead browsers
  * anywhere.
  */
-function answerHeaders({ fields }: ResponseHead): Readonly<Record<string, string>> {
+function answerHeaders({ head: { fields }, body }: CallResponse): OutgoingHttpHeaders {
   // If the object began with the spread, adding to it would take ten times as long in Node 20.
-  const headers: Record<string, string> = { "content-type": typeOf(fields), ...dataOnlyHeaders };
-  for (const [name, value] of fields) if (isPassedOn(name)) headers[name] = value;
+  const headers: OutgoingHttpHeaders = {
+    "content-type": typeOf(fields),
+    "content-length": body.length,
+    ...dataOnlyHeaders,
+  };
+  for (const [name, value] of fields)
+    if (name === "retry-after" || name.startsWith("x-nara-")) headers[name] = value;
   return headers;
 }
-
-const isPassedOn = (name: string): boolean =>
-  name === "content-length" || name === "retry-after" || name.startsWith("x-nara-");
 
 const typeOf = (fields: HeadFields): string =>
   fields.find(([name]) => name === "content-type")?.[1] ?? plainText;

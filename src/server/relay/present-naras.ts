@@ -14,6 +14,7 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { sourceHeader } from "../../nara/mesh/http.ts";
 import { fromFieldText, type RequestHead } from "../../tunnel/frames.ts";
 import { displacedReason, firstVillage } from "../../tunnel/handshake.ts";
+import type { Call, CallResult, CancelToken } from "../../tunnel/tunnel.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
@@ -22,7 +23,7 @@ import { closeCode } from "../entry/connection.ts";
 import type { Source } from "../entry/sources.ts";
 import type { NaraKey } from "../plaza/kept-chaus.ts";
 import type { MeshAddresses, TunnelRefusal } from "./addresses.ts";
-import { type Call, type CallResult, callOnBus, forwardedFields, serveOnBus } from "./calls.ts";
+import { callOnBus, forwardedFields, serveOnBus } from "./calls.ts";
 import type { Egress } from "./egress.ts";
 
 export interface NaraInVillage extends NaraKey {
@@ -107,7 +108,7 @@ export function createPresentNaras(parts: PresentNarasParts): PresentNaras {
     let hasLeft = false;
     let callNara: Call | undefined;
     const call: Call = async (...request) => callNara?.(...request) ?? refuse("unreachable");
-    const onBus = serveOnBus(bus, { village, meshIp: addresses.onBus(meshIp) }, source, call);
+    const onBus = serveOnBus(bus, { village, meshIp: addresses.onBus(meshIp) }, call);
     const lookUps = bus.subscribe(lookUpSubject(village, name), async () =>
       utf8(`${publicKey} ${meshIp}`),
     );
@@ -177,7 +178,7 @@ export interface Routes {
   ): Promise<CallResult | undefined>;
   /** The calls of a nara of this relay. */
   fromNara(caller: NaraInVillage, source: Source): Call;
-  /** Calls that wait for the head of their answer, and how many of them are on the bus. */
+  /** Calls that wait for their response, and how many of them are on the bus. */
   readonly open: { readonly calls: number; readonly onBus: number };
 }
 
@@ -203,13 +204,20 @@ export function createRoutes(parts: RoutesParts): Routes {
     village: number,
     name: string | undefined,
     source: Source,
-    ...[{ fields, ...rest }, body, left]: Parameters<Call>
+    { method, authority, target, fields }: RequestHead,
+    body: Uint8Array,
+    token: CancelToken | undefined,
   ): Promise<CallResult | undefined> => {
     // Naras limit their work for each source. The caller must not choose this header.
     const others = forwardedFields(fields).filter(([field]) => field !== sourceHeader);
-    const head = { ...rest, fields: [...others, [sourceHeader, source.code] as const] };
+    const head = {
+      method,
+      authority,
+      target,
+      fields: [...others, [sourceHeader, source.code] as const],
+    };
     const here = parts.present.byName.get(name ?? "");
-    if (here?.village === village) return here.call(head, body, left);
+    if (here?.village === village) return here.call(head, body, token);
     const meshIp = parts.addressesIn(village).onBus(head.authority);
     open.onBus += 1;
     const result = await callOnBus(bus, { village, meshIp }, head, body);
@@ -230,19 +238,19 @@ export function createRoutes(parts: RoutesParts): Routes {
     if (!result?.ok) return result;
     metrics.observeMs(clock.monotonicMs() - beganMs);
     const { status, fields } = result.value.head;
-    return accept({ ...result.value, head: { status, fields: forwardedFields(fields) } });
+    return accept({ head: { status, fields: forwardedFields(fields) }, body: result.value.body });
   };
 
   return {
     open,
-    fromOutside: (name, source, head, body, left) =>
-      counted(head, () => callRelayed(firstVillage, name, source, head, body, left)),
+    fromOutside: (name, source, head, body, token) =>
+      counted(head, () => callRelayed(firstVillage, name, source, head, body, token)),
     fromNara:
       ({ name, village }, source) =>
-      (head, body, left) =>
+      (head, body, token) =>
         counted(head, async () => {
           const target = parts.addressesIn(village).nameAt(head.authority.toLowerCase());
-          const relayed = await callRelayed(village, target, source, head, body, left);
+          const relayed = await callRelayed(village, target, source, head, body, token);
           if (relayed?.ok) metrics.add("neighbour_requests", 1);
           if (relayed !== undefined) return relayed;
           const isOutside = target === undefined && village === firstVillage;

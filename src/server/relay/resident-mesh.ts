@@ -5,21 +5,21 @@
  */
 
 import pLimit from "p-limit";
-import {
-  failureOf,
-  headOfRequest,
-  serveRequest,
-  toHeaders,
-} from "../../adapters/mesh/tunnel-exchanges.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { MeshSend, MeshTransport } from "../../nara/base/mesh-transport.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { withDeadline } from "../../nara/mesh/ask.ts";
 import { createServing } from "../../nara/mesh/serving.ts";
+import {
+  toCallResponse,
+  toMeshRequest,
+  toMeshResult,
+  toRequestHead,
+} from "../../tunnel/mesh-messages.ts";
+import type { Call } from "../../tunnel/tunnel.ts";
 import { limits } from "../base/limits.ts";
 import type { MemoryHold, Source } from "../entry/sources.ts";
-import { answerOf, type Call, readWhole } from "./calls.ts";
 import type { Directory } from "./directory.ts";
 
 export interface ResidentMesh {
@@ -74,11 +74,10 @@ export function createResidentMesh(parts: ResidentMeshParts): ResidentMesh {
     (hold: MemoryHold): MeshSend =>
     async (baseUrl, request, { maxBodyBytes }) => {
       await new Promise<void>(source.inTurn);
-      const result = await route(headOfRequest(request, baseUrl), request.body);
-      const answer = await readWhole(result, maxBodyBytes, hold);
-      if (!answer.ok) return refuse(failureOf(answer.refusal));
-      const { head, body } = answer.value;
-      return accept({ status: head.status, headers: toHeaders(head.fields), body });
+      const result = await route(toRequestHead(request, baseUrl), request.body);
+      const bytes = result.ok ? result.value.body.length : 0;
+      if (bytes > maxBodyBytes) return toMeshResult(refuse("too large"));
+      return toMeshResult(hold(bytes) ? result : refuse("busy"));
     };
 
   const askForList: MeshTransport["askForList"] = async (ask) => {
@@ -106,9 +105,10 @@ export function createResidentMesh(parts: ResidentMeshParts): ResidentMesh {
     const handler = serving.handler();
     if (handler === undefined) return refuse("unreachable");
     const { wait: waitForReadPermit, release } = newPermit();
-    const answer = await serveRequest((one) => handler({ ...one, waitForReadPermit }), head, body);
+    const request = toMeshRequest(head, body);
+    const response = await handler({ ...request, waitForReadPermit });
     release();
-    return accept(answerOf(answer));
+    return accept(toCallResponse(response));
   };
 
   return {

@@ -2,11 +2,11 @@
  * The relay's end of one tunnel (docs/reference/tunnel.md): the handshake, the admission of the nara, and its
  * requests to the relay itself, which include the server API.
  */
-
 import { createPublicKey, diffieHellman, generateKeyPairSync, type KeyObject } from "node:crypto";
 import { ed25519 } from "@noble/curves/ed25519.js";
 import * as v from "valibot";
 import { isCornerCase } from "../../adapters/crypto/noble-crypto.ts";
+import { maxBatchBytes } from "../../nara/base/limits.ts";
 import type { Guide } from "../../nara/base/mesh-transport.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
@@ -41,7 +41,7 @@ import {
   readApiSequence,
   relayAuthority,
 } from "../../tunnel/relay-requests.ts";
-import { createStreams } from "../../tunnel/streams.ts";
+import { type Call, type CallResult, createTunnel } from "../../tunnel/tunnel.ts";
 import type { Api } from "../api/api.ts";
 import type { ApiCaller } from "../api/handler.ts";
 import type { ServerContext } from "../base/context.ts";
@@ -52,7 +52,7 @@ import { overLimit, type Source } from "../entry/sources.ts";
 import type { Erasures } from "../erasure/erasures.ts";
 import { type KeptChaus, maxIntroductionBytes, type NaraKey } from "../plaza/kept-chaus.ts";
 import type { Homes } from "../plaza/villages.ts";
-import { answerOf, type Call, type CallResult, callThrough, serveCall } from "./calls.ts";
+import { mayBeginCall } from "./calls.ts";
 import type { Directory } from "./directory.ts";
 import { jsonAnswer } from "./egress.ts";
 import type { NameOwners } from "./names.ts";
@@ -133,15 +133,15 @@ async function stay(
   let keptChau = "";
 
   /** The relay itself serves the API, keeps a chau, and lists naras (§5). */
-  const route: Call = async (head, body, left) => {
-    if (head.authority !== relayAuthority) return routeToOthers(head, body, left);
+  const route: Call = async (head, body, token) => {
+    if (head.authority !== relayAuthority) return routeToOthers(head, body, token);
     const sequence = readApiSequence(head);
     if (sequence !== undefined) return serve(sequence, body);
     const [path, query = ""] = head.target.split("?");
     if (head.method === "POST" && path === keptChauPath) {
       if (body.length > maxIntroductionBytes) return refuse("too large");
       keptChau = fromUtf8(body);
-      return accept(answerOf({ head: { status: 204, fields: [] }, body: new Uint8Array() }));
+      return accept({ head: { status: 204, fields: [] }, body: new Uint8Array() });
     }
     if (head.method !== "GET" || path !== directoryPath) return refuse("forbidden");
     const [wanted, owners] = [queryValue(query, "name"), queryValue(query, "owners")];
@@ -151,7 +151,7 @@ async function stay(
       : owners !== ""
         ? directory.findOwners(owners.split(","))
         : directory.list());
-    return accept(answerOf(jsonAnswer(utf8(directoryText(found)), "application/json")));
+    return accept(jsonAnswer(utf8(directoryText(found)), "application/json"));
   };
 
   await parts.present.add({
@@ -234,25 +234,42 @@ export function openTunnel(
 ): Call | undefined {
   connection.send(welcomeText(welcome));
   if (!connection.isOpen()) return undefined;
-  const streams = createStreams({
+  const { source } = connection;
+  const holdBodies = source.hold();
+  let bodyBytes = 0;
+  const tunnel = createTunnel({
     side: "relay",
     clock,
-    transport: {
+    socket: {
       send: connection.send,
       unsentBytes: connection.unsentBytes,
       close: (reason) => connection.close(closeCode.policy, reason),
     },
-    serve: (head, exchange) =>
-      serveCall(exchange, connection.source, (...rest) => route(head, ...rest)),
-    onClosed: () => {},
+    // Strangers can ask a nara for large responses. That must not cost its client IP any connections.
+    charge(bytes) {
+      bodyBytes += bytes;
+      return holdBodies(bodyBytes) && (bytes < 0 || source.hasSpareMemory());
+    },
+    async serve(head, body, token) {
+      const hold = source.hold();
+      const isAdmitted = source.mayRequest() && mayBeginCall(source, hold, body.length);
+      // A call that is cancelled may go on, for example on the bus, so it counts until its own end.
+      const result = await new Promise<CallResult>((resolve) => {
+        if (!isAdmitted) resolve(refuse("busy"));
+        else
+          source.inTurn(() =>
+            resolve(token?.isCancelled ? refuse("gone") : route(head, body, token)),
+          );
+      });
+      hold(0);
+      return result;
+    },
   });
-  connection.onMessage = (bytes, isBinary) => {
-    if (!isBinary) return streams.close("text in a tunnel");
-    streams.receive(bytes);
-    connection.keep(streams.unconsumedBytes());
-  };
-  connection.onClose(streams.connectionLost);
-  return callThrough(streams);
+  connection.onMessage = (bytes, isBinary) =>
+    isBinary ? tunnel.receive(bytes) : connection.close(closeCode.policy, "text in a tunnel");
+  connection.onClose(tunnel.dispose);
+  return (head, body, token) =>
+    tunnel.request(head, body, { maxResponseBytes: maxBatchBytes, token });
 }
 
 export interface ApiSession {
@@ -304,7 +321,7 @@ export function openApiSession(api: Api, nara: NaraInVillage, source: Source): A
     const response = cipher.encryptResponse(body, message);
     if (response.length > limits.api.perRequestBytes && !mayTransfer(response))
       return refuse("busy");
-    return accept(answerOf({ head: { status: 200, fields: [] }, body: response }));
+    return accept({ head: { status: 200, fields: [] }, body: response });
   };
 
   return {
@@ -323,15 +340,10 @@ export function openApiSession(api: Api, nara: NaraInVillage, source: Source): A
   };
 }
 
-/**
- * Resolves with whether the user is looking at the nara, or undefined if it did not respond. A nara
- * that predates the API treats this as a mesh request to an unknown path, and so counts as away.
- */
+/** Resolves with whether the user is looking at the nara, or undefined if it did not respond. */
 async function sendMailNotification(call: Call): Promise<boolean | undefined> {
   const response = await call(mailNotificationHead, new Uint8Array());
-  if (!response.ok) return undefined;
-  response.value.cancel();
-  return response.value.head.status === focusStatus.focused;
+  return response.ok ? response.value.head.status === focusStatus.focused : undefined;
 }
 
 /** The handshake has verified a signature of `naraKey`, and has refused keys of small order. */

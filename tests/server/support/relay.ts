@@ -1,5 +1,4 @@
 /** Clients of a server's relay: naras with a tunnel, tunnels whose frames a test writes, and callers. */
-
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { type IncomingMessage, type OutgoingHttpHeaders, request } from "node:http";
@@ -20,7 +19,12 @@ import {
   newSyncEvent,
   signSyncEvent,
 } from "../../../src/nara/events/sync-event.ts";
-import { decodeFrame, encodeFrame, type TunnelFrame } from "../../../src/tunnel/frames.ts";
+import {
+  decodeFrame,
+  encodeFrame,
+  type RequestHead,
+  type TunnelFrame,
+} from "../../../src/tunnel/frames.ts";
 import { answerChallenge, type VillageWish } from "../../../src/tunnel/handshake.ts";
 import { startServer } from "./server.ts";
 
@@ -72,6 +76,13 @@ export function chauOf(name: string, owner = name, signer = owner): string {
   const event = newSyncEvent("chau", clock.nowNs(), { From: name, PublicKey: keyOf(owner) });
   return encodeSyncEvent(signSyncEvent(event, name, keyPairOf(signer)));
 }
+
+export const requestFrame = (
+  id: number,
+  head: RequestHead,
+  body: Uint8Array = new Uint8Array(),
+  chunkedBytes = 0,
+): TunnelFrame => ({ type: "request", id, head, body, chunkedBytes });
 
 export interface JoinSettings {
   readonly keyOwner?: string;
@@ -127,7 +138,7 @@ export async function startRelay(
       if (frame.ok) frames.push(frame.value);
     });
     const say = (...said: readonly TunnelFrame[]): void => {
-      for (const frame of said) socket.send(encodeFrame(frame) ?? "not a frame");
+      for (const frame of said) socket.send(encodeFrame(frame));
     };
     const welcome = JSON.parse(outcome) as {
       address: string;
