@@ -38,6 +38,22 @@ test("no files import each other in a circle", () => {
   expect(findCycle(importGraph(texts))).toBeUndefined();
 });
 
+test("a cycle is also found if it goes through a dynamic import or a re-export", () => {
+  const files = new Map([
+    ["src/ui/app/views.tsx", `const Later = onDemand(() => import("./later.ts"));`],
+    ["src/ui/app/later.ts", `export {\n  About,\n  Me,\n} from "./me.tsx";`],
+    ["src/ui/app/me.tsx", `import type { Views } from "./views.tsx";`],
+  ]);
+  expect(findCycle(importGraph(files))).toEqual([...files.keys(), "src/ui/app/views.tsx"]);
+});
+
+test("Home may import a feature that is not listed, but that feature may not import Home", () => {
+  expect(violations("src/ui/features/home/home.tsx", `import "../chess/card.tsx";`)).toEqual([]);
+  expect(violations("src/ui/features/chess/card.tsx", `import "../home/home.tsx";`)).toHaveLength(
+    1,
+  );
+});
+
 test.each(Object.keys(orderedFolders))("no folders of %s import each other in a circle", (top) => {
   const inside = new Map([...texts].filter(([file]) => file.startsWith(top)));
   expect(findCycle(folderGraph(importGraph(inside)))).toBeUndefined();

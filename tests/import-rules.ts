@@ -70,7 +70,7 @@ const mayPageImport = (target: string, typeOnly: boolean): boolean =>
 
 /**
  * The folders of each root, from the ground up. A file imports its own folder and those before it.
- * A folder includes its subfolders. "" is the root itself, where everything is put together.
+ * A folder includes its unlisted subfolders. "" is the root itself, where everything is put together.
  */
 export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
   "src/nara/": [
@@ -122,6 +122,8 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "features/settings",
     "features/handover",
     "features/friends",
+    // All other features. So Home can show the card of a new one without an entry here.
+    "features",
     "features/home",
     "features/neighbours",
     "features/me",
@@ -266,7 +268,9 @@ function brokenFolderRule(file: string, target: string): string | undefined {
   if (root === undefined || folders === undefined || !target.startsWith(root)) return undefined;
   const positionOf = (path: string): number => {
     const folder = path.slice(root.length, path.lastIndexOf("/"));
-    return folders.findIndex((listed) => isOneOf(folder, listed));
+    const matches = folders.filter((listed) => isOneOf(folder, listed));
+    const [mostSpecific] = matches.toSorted((a, b) => b.length - a.length);
+    return mostSpecific === undefined ? -1 : folders.indexOf(mostSpecific);
   };
   const position = positionOf(file);
   const targetPosition = positionOf(target);

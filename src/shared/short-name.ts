@@ -15,3 +15,6 @@ export const numberedName = (name: string): string =>
   generatedShape.exec(name)?.[3] ? `${shortName(name)} ${name.slice(-3)}` : name;
 
 const capitalise = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
+
+/** The shape of a generated name, for a regular expression. */
+export const generatedName = "[a-z]+-[a-z]+-\\d{3}";

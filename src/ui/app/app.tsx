@@ -8,7 +8,7 @@ import { collectMemories, followUpdates, onBeforeUpdate } from "../../worker/pag
 import { applyAura, tintBrowserFrame } from "../base/apply-aura.ts";
 import type { Installer } from "../base/installer.ts";
 import { writeLastLooks } from "../base/known-looks.ts";
-import type { createNaraClient, NaraConnection } from "../base/nara-client.ts";
+import type { NaraConnection } from "../base/nara-client.ts";
 import { linkTo } from "../base/navigation.tsx";
 import { unsubscribeBrowser } from "../base/notifications.ts";
 import {
@@ -23,15 +23,7 @@ import { InTurn, Part } from "../components/part.tsx";
 import { createTakeOver } from "../features/devices/take-over.ts";
 import { AfterNaraChoice } from "../features/handover/handover-hooks.tsx";
 import { guardNote } from "../features/notebook/note-status.ts";
-import { loadLater } from "./load-later.tsx";
-import { Views } from "./views.tsx";
-
-const Elsewhere = loadLater((views) => views.Elsewhere);
-const Erased = loadLater((views) => views.Erased);
-const NoNara = loadLater((views) => views.NoNara);
-const SoulUnreadable = loadLater((views) => views.SoulUnreadable);
-const OnOtherDevice = loadLater((views) => views.OnOtherDevice);
-const AmongReaders = loadLater((views) => views.AmongReaders);
+import { Views, WithLaterViews } from "./views.tsx";
 
 interface AppProps {
   readonly host: NaraConnection;
@@ -69,6 +61,11 @@ const Screen = () => {
   const waking = (
     <Waking name={lastLooks && shortName(lastLooks.name)} trouble={client.trouble()} />
   );
+  /** The website whose readers the nara meets, if it is not at home. */
+  const website = (): string | undefined => {
+    const host = client.host();
+    return host.status === "running" ? host.village : undefined;
+  };
   const Current = () => (
     <Switch
       fallback={
@@ -80,17 +77,13 @@ const Screen = () => {
       }
     >
       <Match when={["starting", "signed-out"].includes(client.host().status)}>{waking}</Match>
-      <Match when={noNara(client.host())}>{(found) => <NoNara reason={found().reason} />}</Match>
-      <Match when={unreadable(client.host())}>
-        {(found) => <SoulUnreadable stored={found().stored} why={found().why} />}
+      <Match when={client.host().status !== "running"}>
+        <WithLaterViews>{({ WithoutNara }) => <WithoutNara />}</WithLaterViews>
       </Match>
-      <Match when={erased(client.host())}>{(found) => <Erased name={found().name} />}</Match>
-      <Match when={elsewhere(client.host())}>{(found) => <Elsewhere name={found().name} />}</Match>
-      <Match when={onOtherDevice(client.host())}>
-        {(found) => <OnOtherDevice name={found().name} isSyncOff={found().isSyncOff} />}
-      </Match>
-      <Match when={websiteOf(client.host())}>
-        {(website) => <AmongReaders website={website()} />}
+      <Match when={website()}>
+        {(name) => (
+          <WithLaterViews>{({ AmongReaders }) => <AmongReaders website={name()} />}</WithLaterViews>
+        )}
       </Match>
     </Switch>
   );
@@ -120,20 +113,11 @@ const Waking = (props: WakingProps) => {
   );
 };
 
-type HostStatus = ReturnType<ReturnType<typeof createNaraClient>["host"]>;
-
-const websiteOf = (host: HostStatus) => (host.status === "running" ? host.village : "");
-const noNara = (host: HostStatus) => (host.status === "no-nara" ? host : undefined);
-const unreadable = (host: HostStatus) => (host.status === "soul-unreadable" ? host : undefined);
-const erased = (host: HostStatus) => (host.status === "erased" ? host : undefined);
-const elsewhere = (host: HostStatus) => (host.status === "elsewhere" ? host : undefined);
-const onOtherDevice = (host: HostStatus) => (host.status === "on-other-device" ? host : undefined);
-
 /**
  * Updates the page, and carries its drafts and the nara's memories across the reload
  * (docs/explanation/updates.md).
  */
-export function keepUpToDate(page: PageContext): void {
+function keepUpToDate(page: PageContext): void {
   const { client, startQueue } = page;
   const isRunning = (): boolean => client.host().status === "running";
   const hasStarted = createMemo((before) => before || isRunning());
@@ -183,7 +167,7 @@ function preserveDrafts({ client, ...page }: PageContext): void {
 const retainedValues = ["language", "guest-kept"];
 
 /** The page's part of signing out, which runs in every tab. The host has already cleared its database. */
-export function clearOnSignOut({ client, values, noteDraft: [, setNoteDraft] }: PageContext): void {
+function clearOnSignOut({ client, values, noteDraft: [, setNoteDraft] }: PageContext): void {
   createEffect(() => {
     const host = client.host();
     if (host.status !== "signed-out") return;

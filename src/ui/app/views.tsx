@@ -1,7 +1,6 @@
 /** Shows the view at the current address: a page with the navigation bar, and perhaps a sheet over it. */
 import { HashRouter, type RouteDefinition, Router, type RouteSectionProps } from "@solidjs/router";
 import {
-  type Component,
   createEffect,
   createMemo,
   For,
@@ -25,7 +24,8 @@ import { followNotifications } from "../base/notifications.ts";
 import { usePage, useTexts } from "../base/page-context.ts";
 import { watchHiddenTime, waveOnReturn } from "../base/page-visibility.ts";
 import { dayOf } from "../base/time.ts";
-import { Dialog } from "../components/dialog.tsx";
+import { Dialog } from "../components/layout.tsx";
+import { onDemand } from "../components/on-demand.tsx";
 import { InTurn, Part } from "../components/part.tsx";
 import { reportVisits } from "../features/dreams/load-dreams.tsx";
 import { AuraSheet } from "../features/home/cards.tsx";
@@ -34,61 +34,29 @@ import { showOnAppIcon, UnreadCount } from "../features/post/letters/unread-lett
 import { keepSouvenirs } from "../features/post/souvenir.ts";
 import { recordMeetings } from "../features/residents/residents.tsx";
 import { StorageNotice } from "../features/settings/storage-notice.tsx";
-import { loadLater, preloadViews } from "./load-later.tsx";
 
-const About = loadLater((views) => views.About);
-const Accept = loadLater((views) => views.Accept);
-const Invite = loadLater((views) => views.Invite);
-const Clout = loadLater((views) => views.Clout);
-const Event = loadLater((views) => views.Event);
-const Game = loadLater((views) => views.Game);
-const Me = loadLater((views) => views.Me);
-const Hood = loadLater((views) => views.Hood);
-const Neighbours = loadLater((views) => views.Neighbours);
-const Notebook = loadLater((views) => views.Notebook);
-const Postcard = loadLater((views) => views.Postcard);
-const Post = loadLater((views) => views.Post);
-const Conversation = loadLater((views) => views.Conversation);
-const Profile = loadLater((views) => views.Profile);
-const Report = loadLater((views) => views.ReportSheet);
-const Settings = loadLater((views) => views.Settings);
-const AlbumSheet = loadLater((views) => views.AlbumSheet);
-const SignIn = loadLater((views) => views.SignInSheet);
-const Recovery = loadLater((views) => views.RecoverySheet);
-const MeetReaders = loadLater((views) => views.MeetReaders);
+export const WithLaterViews = onDemand(() => import("./later-views.tsx"));
 
 /** The later views are loaded this long after the first paint, so that they open without a delay. */
 const preloadDelayMs = 2500;
 
-type Sheet = Component<{ readonly subject: string }>;
+interface ViewProps {
+  /** It is read once. */
+  readonly name: ViewName;
+  readonly subject: string;
+}
 
-const pages: Readonly<Record<PageName, Component>> = {
-  home: Home,
-  neighbours: Neighbours,
-  post: Post,
-  me: Me,
-};
-
-const sheets: Readonly<Record<Exclude<ViewName, PageName>, Sheet>> = {
-  nara: (props) => <Profile subject={props.subject} />,
-  game: (props) => <Game subject={props.subject} />,
-  report: (props) => <Report name={props.subject} />,
-  invite: () => <Invite />,
-  accept: () => <Accept />,
-  aura: () => <AuraSheet />,
-  clout: () => <Clout />,
-  event: (props) => <Event id={props.subject} />,
-  postcard: (props) => <Postcard id={props.subject} />,
-  letters: (props) => <Conversation subject={props.subject} />,
-  album: () => <AlbumSheet />,
-  notebook: () => <Notebook />,
-  recovery: () => <Recovery />,
-  signIn: () => <SignIn />,
-  keep: () => <SignIn />,
-  readers: (props) => <MeetReaders website={props.subject} />,
-  settings: () => <Settings />,
-  hood: (props) => <Hood tab={props.subject} />,
-  about: () => <About />,
+/** A page or a sheet. Each one fails alone. */
+const View = (props: ViewProps) => {
+  const { name } = props;
+  const frame = isPage(name) ? undefined : BrokenSheet;
+  if (name === "home" || name === "aura")
+    return <Part frame={frame}>{name === "home" ? <Home /> : <AuraSheet />}</Part>;
+  return (
+    <WithLaterViews frame={frame}>
+      {({ views }) => <Dynamic component={views[name]} subject={props.subject} />}
+    </WithLaterViews>
+  );
 };
 
 const BrokenSheet: ParentComponent = (props) => (
@@ -97,18 +65,20 @@ const BrokenSheet: ParentComponent = (props) => (
   </Dialog>
 );
 
-const routes: RouteDefinition[] = Object.entries(sheets).map(([name, Sheet]) => ({
-  path: addresses[name as ViewName],
-  component: ({ params }: RouteSectionProps) => (
-    <Part frame={BrokenSheet}>
-      <Sheet subject={decodeSubject(params.subject ?? "")} />
-    </Part>
-  ),
-}));
+const sheetRoutes = (Object.keys(addresses) as ViewName[])
+  .filter((name) => !isPage(name))
+  .map(
+    (name): RouteDefinition => ({
+      path: addresses[name],
+      component: ({ params }: RouteSectionProps) => (
+        <View name={name} subject={decodeSubject(params.subject ?? "")} />
+      ),
+    }),
+  );
 
 /** The page stays as it is while a sheet lies over it. */
 const PageWithSheet = (props: RouteSectionProps) => {
-  const { client, names, startQueue } = usePage();
+  const { catalogue, client, names, startQueue } = usePage();
   const texts = useTexts("firstScreen");
   const titles = useTexts("titles");
   const view = useView();
@@ -123,7 +93,8 @@ const PageWithSheet = (props: RouteSectionProps) => {
     const shown = names.shownName(name === "home" ? client.view.me.name : subjectName());
     document.title = `${name === "home" ? shown : titles.views[name](shown)} · nara`;
   });
-  onMount(() => window.setTimeout(() => startQueue.add("rest", preloadViews), preloadDelayMs));
+  const preload = (): void => WithLaterViews.preload(catalogue.language);
+  onMount(() => window.setTimeout(() => startQueue.add("rest", preload), preloadDelayMs));
   let content!: HTMLElement;
   return (
     <>
@@ -156,9 +127,7 @@ const PageWithSheet = (props: RouteSectionProps) => {
       <main tabindex="-1" ref={content}>
         {/* A nara that replaces another one gets a new page. */}
         <Show when={`${client.view.me.id} ${page()}`} keyed>
-          <Part>
-            <Dynamic component={pages[untrack(page)]} />
-          </Part>
+          <View name={untrack(page)} subject="" />
         </Show>
       </main>
       {props.children}
@@ -177,7 +146,7 @@ export const Views = (props: { readonly fallback: JSX.Element }) => {
   );
   return (
     <AnyRouter base={basePath} root={Root} explicitLinks>
-      {routes}
+      {sheetRoutes}
     </AnyRouter>
   );
 };
@@ -207,7 +176,7 @@ const destinations: readonly {
 ];
 
 /** Links to the four pages: at the bottom of a phone, at the top of a wide screen. */
-export const NavigationBar = (props: { readonly page: PageName }) => {
+const NavigationBar = (props: { readonly page: PageName }) => {
   const texts = useTexts("firstScreen");
   const { view } = usePage().client;
   showOnAppIcon(() => view.friends.unreadLetters);

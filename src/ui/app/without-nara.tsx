@@ -1,6 +1,6 @@
 /** The screens that are shown instead of the page while no nara runs in it. */
 
-import { type JSX, onCleanup, Show } from "solid-js";
+import { type JSX, Match, onCleanup, Show, Switch } from "solid-js";
 import { shortName } from "../../shared/short-name.ts";
 import type { HostState } from "../../worker/protocol.ts";
 import { isIosApp } from "../base/installer.ts";
@@ -15,8 +15,29 @@ import { ImportSoul, ReplacedNaras } from "../features/settings/replace-nara.tsx
 import { SignIn } from "../features/settings/sign-in.tsx";
 import { SignOut } from "../features/settings/sign-out.tsx";
 
+export const WithoutNara = () => {
+  const { client } = usePage();
+  const hostIf = <Status extends HostState["status"]>(status: Status) => {
+    const host = client.host();
+    return host.status === status ? (host as Extract<typeof host, { status: Status }>) : undefined;
+  };
+  return (
+    <Switch>
+      <Match when={hostIf("no-nara")}>{(host) => <NoNara reason={host().reason} />}</Match>
+      <Match when={hostIf("soul-unreadable")}>
+        {(host) => <SoulUnreadable stored={host().stored} why={host().why} />}
+      </Match>
+      <Match when={hostIf("erased")}>{(host) => <Erased name={host().name} />}</Match>
+      <Match when={hostIf("elsewhere")}>{(host) => <Elsewhere name={host().name} />}</Match>
+      <Match when={hostIf("on-other-device")}>
+        {(host) => <OnOtherDevice name={host().name} isSyncOff={host().isSyncOff} />}
+      </Match>
+    </Switch>
+  );
+};
+
 /** Shown in a browser without a nara if the user may have one already. */
-export const NoNara = (props: Pick<Extract<HostState, { status: "no-nara" }>, "reason">) => {
+const NoNara = (props: Pick<Extract<HostState, { status: "no-nara" }>, "reason">) => {
   const { noNara: texts, kept, signIn } = useTexts("devices");
   // The address stays until there is a nara, so that a reload does not create one.
   onCleanup(() => isSignInAddress() && history.replaceState({ sheets: 0 }, "", homeHref));
@@ -36,7 +57,7 @@ export const NoNara = (props: Pick<Extract<HostState, { status: "no-nara" }>, "r
 };
 
 /** Shown instead of the nara while it runs on another device. */
-export const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff: boolean }) => {
+const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff: boolean }) => {
   const { client } = usePage();
   const { otherDevice: texts, signOut } = useTexts("devices");
   const answer = createAnswer();
@@ -67,7 +88,7 @@ export const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff
 };
 
 /** Shown on the other devices of an erased nara, and after one of its backup files was restored. */
-export const Erased = (props: { readonly name: string }) => {
+const Erased = (props: { readonly name: string }) => {
   const { client } = usePage();
   const { erased: texts } = useTexts("devices");
   const answer = createAnswer();
@@ -96,7 +117,7 @@ export const Erased = (props: { readonly name: string }) => {
 };
 
 /** Shown while another tab or worker in this browser runs the nara. */
-export const Elsewhere = (props: { readonly name: string }) => {
+const Elsewhere = (props: { readonly name: string }) => {
   const texts = useTexts("devices");
   return (
     <main class="waking">
@@ -107,7 +128,7 @@ export const Elsewhere = (props: { readonly name: string }) => {
 };
 
 /** Shown when the stored soul cannot be read. Nothing is overwritten until the person decides. */
-export const SoulUnreadable = (props: { readonly stored: string; readonly why: string }) => {
+const SoulUnreadable = (props: { readonly stored: string; readonly why: string }) => {
   const texts = useTexts("unreadable");
   return (
     <main class="waking">

@@ -38,7 +38,7 @@ type ActivityDetails =
       readonly type: "wave" | "note-kept" | "postcard-hop" | "postcard-end";
       readonly target: string;
     }
-  /** `joke` is a key or a text (with-joke.ts). `isOwnIdea`: no user has asked for the tease. */
+  /** `joke` is a key or a text (spoken-lines.ts). `isOwnIdea`: no user has asked for the tease. */
   | {
       readonly type: "tease";
       readonly target: string;

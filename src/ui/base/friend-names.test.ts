@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { sampleFriend } from "../testing/sample-friends.ts";
 import { sampleNeighbour, sampleView } from "../testing/sample-view.ts";
 import { findFriend, isBlockedName, subjectOf } from "./friend-names.ts";
-import { withFriends } from "./with-friends.ts";
+import { withFriends } from "./neighbour-list.ts";
 
 const present = { ...sampleNeighbour(0, 0), name: "alice", nickname: "Al", publicKey: "new+/=" };
 const all = [present, { ...present, publicKey: "old+/=" }].flatMap(

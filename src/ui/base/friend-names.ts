@@ -1,6 +1,6 @@
 /**
  * A friend is identified by key, because a name can pass to another nara after it has expired. Events,
- * postcards and old links have only a name, which stands for the neighbour who has it (with-friends.ts).
+ * postcards and old links have only a name, which stands for the neighbour who has it (neighbour-list.ts).
  */
 import { type Accessor, createMemo } from "solid-js";
 import type { BlockedView } from "../../nara/services/friends/friends-view.ts";
@@ -39,7 +39,7 @@ export function relationTo(view: Pick<NaraView, "friends">, key: string | undefi
 export const findBlocked = ({ friends }: Pick<NaraView, "friends">, key: string | undefined) =>
   friends.blocked.find((blocked) => blocked.key === key);
 
-/** What the user knew a blocked nara as. Its current nickname is hidden (with-friends.ts). */
+/** What the user knew a blocked nara as. Its current nickname is hidden (neighbour-list.ts). */
 export const blockedName = ({ name, card }: BlockedView): string =>
   card?.nickname ? `${isolated(card.nickname)} (${shortName(name)})` : shortName(name);
 

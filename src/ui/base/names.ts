@@ -10,8 +10,7 @@ import { createMemo } from "solid-js";
 import { rightToLeft } from "../../nara/codec/written-text.ts";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
-import { numberedName, shortName } from "../../shared/short-name.ts";
-import { generatedName } from "./write-words.ts";
+import { generatedName, numberedName, shortName } from "../../shared/short-name.ts";
 
 /**
  * | kind | how the page knows |

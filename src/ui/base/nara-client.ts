@@ -26,7 +26,7 @@ import {
   withDelta,
 } from "../../worker/protocol.ts";
 import type { WithKnownLooks } from "./known-looks.ts";
-import { withFriends, withoutHiddenNicknames } from "./with-friends.ts";
+import { withFriends, withoutHiddenNicknames } from "./neighbour-list.ts";
 
 /** The connection to the host (src/worker/page/connect.ts). */
 export interface NaraConnection {

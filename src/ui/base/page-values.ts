@@ -1,4 +1,5 @@
 /** Small texts that a page keeps in local storage. Nothing here throws, whatever the browser forbids. */
+
 export interface PageValues {
   read(name: string): string | undefined;
   readAll(): Readonly<Record<string, string>>;

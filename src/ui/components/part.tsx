@@ -26,7 +26,7 @@ export class NotLoaded extends Error {
 
 interface PartProps {
   /** It stands around the notice, where the place needs that: a sheet, an item of a list. */
-  readonly frame?: ParentComponent;
+  readonly frame?: ParentComponent | undefined;
   readonly children: JSX.Element;
 }
 

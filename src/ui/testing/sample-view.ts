@@ -143,7 +143,7 @@ export const sampleSettings: Settings = {
   publicWebApi: false,
 };
 
-export const sampleMemory = (count: number): MemoryView => ({
+const sampleMemory = (count: number): MemoryView => ({
   mode: "short",
   capacity: 20_000,
   held: count * 1550,

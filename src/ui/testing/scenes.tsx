@@ -6,7 +6,7 @@ import { render } from "solid-js/web";
 import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
 import { withDelta } from "../../worker/protocol.ts";
 import { App } from "../app/app.tsx";
-import { preferredLanguage, translateDocument } from "../base/page-language.ts";
+import { preferredLanguage, translateDocument } from "../base/page-context.ts";
 import { createFakeHost, runningState } from "./fake-host.ts";
 import { sampleFarNews, sampleNames, sampleNews } from "./sample-news.ts";
 

@@ -1,7 +1,7 @@
 /**
  * Applies the policy for strangers to everything that a host sends to its pages: the view, its deltas and
  * the results of commands. The types require a decision for each new part of the view and each new result.
- * The page also hides the nicknames that it remembers by itself (ui/base/names.ts, ui/base/with-friends.ts).
+ * The page also hides the nicknames that it remembers by itself (ui/base/names.ts, ui/base/neighbour-list.ts).
  *
  * | a stranger's… | `folded` | `hidden` |
  * |---|---|---|

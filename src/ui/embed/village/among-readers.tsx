@@ -5,7 +5,7 @@ import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { GuardedButton } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
-import { Dialog } from "../../components/dialog.tsx";
+import { Dialog } from "../../components/layout.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { UnsavedText } from "../../features/notebook/data-loss-warnings.tsx";
 import { keepSouvenirs } from "../../features/post/souvenir.ts";

@@ -6,8 +6,11 @@ import { render } from "solid-js/web";
 import { decodeSubject } from "../../../shared/addresses.ts";
 import { guestWorker } from "../../../worker/base/worker-names.ts";
 import { connectToHost } from "../../../worker/page/connect.ts";
-import { createPageContext, PageContextProvider } from "../../base/page-context.ts";
-import { translateDocument } from "../../base/page-language.ts";
+import {
+  createPageContext,
+  PageContextProvider,
+  translateDocument,
+} from "../../base/page-context.ts";
 import { Part } from "../../components/part.tsx";
 import { languageOfFrame } from "../host-page.ts";
 import { Village } from "./village.tsx";

@@ -129,7 +129,7 @@ export interface KeptGuest {
  * Call it in a component. If the reader wanted to keep the guest, it waits until the guest has moved, and then
  * replaces it. It does not wait while nobody sees the frame.
  */
-export function createKeptGuest(
+function createKeptGuest(
   page: Pick<PageContext, "client" | "flags" | "catalogue">,
   answer: CommandAnswer,
   isRunning: () => boolean,

@@ -10,7 +10,7 @@ import type { Outcome } from "../../../nara/base/outcome.ts";
 import type { NaraClient } from "../../base/nara-client.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
-import { Dialog } from "../../components/dialog.tsx";
+import { Dialog } from "../../components/layout.tsx";
 import { CodeForm, EnterOrShowCode, ShownCode } from "./codes.tsx";
 import { linkWithSecret, newLinkCode, sendSoul } from "./sign-in-link.ts";
 
@@ -99,7 +99,7 @@ export async function canUsePasskeys(): Promise<boolean> {
 }
 
 /** Creates a passkey, and returns its recovery key. Call it during a click. */
-export async function createPasskey(name: string, texts: ErrorTexts): Promise<Outcome<string>> {
+async function createPasskey(name: string, texts: ErrorTexts): Promise<Outcome<string>> {
   const credential = (await navigator.credentials
     .create({
       publicKey: {

@@ -214,7 +214,7 @@ const margin = 48;
 const lineHeight = 68;
 
 /** Draws a dream with its caption on white paper, for sharing as an image. */
-export async function drawPrint(
+async function drawPrint(
   image: HTMLImageElement,
   { caption, note, font }: PrintTexts,
 ): Promise<HTMLCanvasElement> {

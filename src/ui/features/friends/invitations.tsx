@@ -11,7 +11,7 @@ import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { createSettingChanges, Fold, TextField } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
-import { Dialog } from "../../components/dialog.tsx";
+import { Dialog } from "../../components/layout.tsx";
 import { CopyButton, ShareLink } from "../../components/share.tsx";
 import { qrCodeOf } from "../devices/codes.tsx";
 import { CardName } from "./requests.tsx";
@@ -254,4 +254,4 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
 };
 
 /** The link of an invitation. Its code follows a `#`, so browsers do not send it to the server. */
-export const linkOfInvitation = (code: string): string => linkTo(`${addressOf("accept")}#${code}`);
+const linkOfInvitation = (code: string): string => linkTo(`${addressOf("accept")}#${code}`);

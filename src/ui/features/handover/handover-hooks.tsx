@@ -11,7 +11,7 @@ import {
 import { fetchText, hasServer } from "../../../worker/base/own-server.ts";
 import { usePage } from "../../base/page-context.ts";
 import { createSessionValues } from "../../base/page-values.ts";
-import { loadOnDemand } from "../../components/on-demand.ts";
+import { onDemand } from "../../components/on-demand.tsx";
 import { conflictValue, noticeValue, readDomainChange, stayValue } from "./handover-state.ts";
 
 /**
@@ -42,6 +42,7 @@ export async function leaveRetiredOrigin(mustWait: boolean): Promise<boolean> {
 }
 
 const loadHandover = () => import("./handover.tsx");
+const WithHandoverViews = onDemand(loadHandover);
 
 export async function startHandoverPage(root: HTMLElement, language: Language): Promise<void> {
   const loaded = await keepTrying(loadHandover, new AbortController().signal);
@@ -54,7 +55,9 @@ export const AfterNaraChoice = (props: { readonly children: JSX.Element }) => {
   return (
     <Show when={arrivedId()} keyed fallback={props.children}>
       {(id) => (
-        <OnDemand show={({ ChooseNara }) => <ChooseNara arrivedId={id} onDone={onDone} />} />
+        <WithHandoverViews>
+          {({ ChooseNara }) => <ChooseNara arrivedId={id} onDone={onDone} />}
+        </WithHandoverViews>
       )}
     </Show>
   );
@@ -64,18 +67,7 @@ export const MovedNoticeSlot = () => {
   const [isPending, onDone] = usePendingValue(noticeValue);
   return (
     <Show when={isPending()}>
-      <OnDemand show={({ MovedNotice }) => <MovedNotice onDone={onDone} />} />
-    </Show>
-  );
-};
-
-const OnDemand = (props: {
-  show(views: Awaited<ReturnType<typeof loadHandover>>): JSX.Element;
-}) => {
-  const views = loadOnDemand(loadHandover);
-  return (
-    <Show when={views()} keyed>
-      {(loaded) => props.show(loaded)}
+      <WithHandoverViews>{({ MovedNotice }) => <MovedNotice onDone={onDone} />}</WithHandoverViews>
     </Show>
   );
 };

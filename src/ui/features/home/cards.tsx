@@ -5,7 +5,7 @@ import { fogOf, hueNameOf } from "../../../shared/creature/colours.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature.tsx";
-import { Dialog } from "../../components/dialog.tsx";
+import { Dialog } from "../../components/layout.tsx";
 
 export const AuraCard = () => {
   const { me } = usePage().client.view;

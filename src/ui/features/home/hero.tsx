@@ -64,7 +64,7 @@ const newbornMoods: Partial<Record<ReturnType<BirthSteps["step"]>, Mood>> = {
 };
 
 /** The animation of a nara's birth. Escape, the mouse wheel and a button skip it. */
-export const Birth = (props: { readonly birth: BirthSteps }) => {
+const Birth = (props: { readonly birth: BirthSteps }) => {
   const texts = useTexts("birth");
   const line = (): string => {
     const step = props.birth.step();

@@ -122,7 +122,7 @@ export const PlazaNotice = () => {
 const shownForMs = 600_000;
 
 /** For some minutes after a nara was replaced, shows the way back to it. */
-export const UndoNotice = () => {
+const UndoNotice = () => {
   const { client, flags, names, now } = usePage();
   const texts = useTexts("notices");
   const replaced = fetchReplacedNaras(client);

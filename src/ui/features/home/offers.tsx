@@ -120,7 +120,7 @@ export const SignInLink = () => {
 };
 
 /** False once the question was answered or skipped, and for a nara that was not born in this browser. */
-export const isNameQuestionOpen = ({ client, flags }: PageContext): boolean =>
+const isNameQuestionOpen = ({ client, flags }: PageContext): boolean =>
   !flags.has("name-asked") && !client.isRestored() && client.view.preferences.nickname === "";
 
 /** Asks for a nickname after the birth, once. It is an ordinary notice, so it takes no focus and blocks nothing. */

@@ -7,7 +7,7 @@ import { fetchText, hasServer } from "../../../worker/base/own-server.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature.tsx";
-import { Dialog } from "../../components/dialog.tsx";
+import { Dialog } from "../../components/layout.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { EmbedOffer, ShareNara } from "../../components/share.tsx";
 import { HowToInstall } from "../home/offers.tsx";
@@ -100,7 +100,7 @@ export const About = () => {
 };
 
 /** The operator's contact and terms of use, for the help. */
-export const OperatorLinks = () => {
+const OperatorLinks = () => {
   const texts = useTexts("moderation");
   const [resource] = createResource(hasServer, fetchOperator);
   const operator = (): OperatorInfo => (resource.state === "ready" ? resource() : {});

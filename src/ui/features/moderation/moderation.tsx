@@ -7,7 +7,7 @@ import { findBlocked, relationTo } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
-import { Dialog } from "../../components/dialog.tsx";
+import { Dialog } from "../../components/layout.tsx";
 import "./moderation.css";
 
 /** The key identifies the nara, because its name can pass to another one. */
@@ -114,7 +114,7 @@ interface ReportableItem {
   readonly text?: string;
 }
 
-/** The query names the nara's `key`, and perhaps a `letter` or a `postcard`, which may be `folded` (blocking.tsx). It is read once. */
+/** The query names the nara's `key`, and perhaps a `letter` or a `postcard`, which may be `folded`. It is read once. */
 export const ReportSheet = (props: { readonly name: string }) => {
   const { client, names } = usePage();
   const texts = useTexts("moderation");

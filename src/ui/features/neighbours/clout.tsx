@@ -8,7 +8,7 @@ import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Bar } from "../../components/controls.tsx";
 import { Face } from "../../components/creature.tsx";
-import { Dialog } from "../../components/dialog.tsx";
+import { Dialog } from "../../components/layout.tsx";
 import { NamesIn, NaraName, PlainNamesIn, useNames } from "../../components/nara-name.tsx";
 import { Rows } from "../../components/part.tsx";
 import "./neighbours.css";

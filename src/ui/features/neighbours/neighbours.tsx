@@ -17,14 +17,13 @@ import { askNara } from "../../base/ask-nara.ts";
 import { isCutOff, type ShownOnline, shownOnline } from "../../base/connection-status.ts";
 import { findFriend, relationTo, subjectOf } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
+import { asNeighbour, sortNeighbours } from "../../base/neighbour-list.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
-import { asNeighbour } from "../../base/with-friends.ts";
 import { Creature } from "../../components/creature.tsx";
+import { Page } from "../../components/layout.tsx";
 import { FriendOrNaraName } from "../../components/nara-name.tsx";
-import { Page } from "../../components/page.tsx";
 import { Rows } from "../../components/part.tsx";
 import { Requests } from "../friends/requests.tsx";
-import { sortNeighbours } from "./sort-neighbours.ts";
 import "./neighbours.css";
 
 /** Fewer neighbours can be found without a search. */
@@ -218,7 +217,7 @@ export const OnlineStatus = (props: {
  *
  * @returns a function for the `ref` of the list
  */
-export const keepFocus =
+const keepFocus =
   (items: () => unknown) =>
   (list: HTMLElement): void => {
     let focused: HTMLElement | null = null;

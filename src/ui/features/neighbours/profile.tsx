@@ -18,17 +18,17 @@ import {
 import { isCharacterKnown } from "../../base/known-looks.ts";
 import { browserBadge } from "../../base/names.ts";
 import { HoodLink, Link } from "../../base/navigation.tsx";
+import { asNeighbour } from "../../base/neighbour-list.ts";
 import { type PageContext, usePage, useTexts } from "../../base/page-context.ts";
-import { asNeighbour } from "../../base/with-friends.ts";
 import { Creature } from "../../components/creature.tsx";
-import { Dialog } from "../../components/dialog.tsx";
+import { Dialog } from "../../components/layout.tsx";
 import { FriendOrNaraName, NamesIn, NaraName } from "../../components/nara-name.tsx";
 import { EmbedOffer, ShareNara } from "../../components/share.tsx";
 import { Requests } from "../friends/requests.tsx";
 import { latestFirst, Stories, useStories } from "../home/diary.tsx";
 import { UnreachableNotice } from "../moderation/moderation.tsx";
 import { souvenirsOf, useAlbum } from "../post/souvenir.ts";
-import { CharacterSections } from "../residents/residents.tsx";
+import { WithPresentViews } from "../residents/residents.tsx";
 import { OnlineStatus } from "./neighbours.tsx";
 import { BlockAndRemove, Deeds, FriendDeeds, StrangerActions } from "./profile-actions.tsx";
 import { sharedMemories } from "./shared-memories.ts";
@@ -191,7 +191,11 @@ export const Profile = (props: { readonly subject: string }) => {
               />
             </Show>
             <Show when={one().character} keyed>
-              {(character) => <CharacterSections character={character} />}
+              {(character) => (
+                <WithPresentViews>
+                  {(views) => <views.CharacterStory texts={views.texts} character={character} />}
+                </WithPresentViews>
+              )}
             </Show>
             <Show when={one().keyConflicts > 0}>
               <p class="notice">{texts.impostor}</p>
@@ -258,7 +262,7 @@ export const Lately = (props: { readonly name: string }) => {
 };
 
 /** @param props.knowsCharacter without it, nobody can guess what it thinks of my nara. */
-export const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean }) => {
+const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean }) => {
   const { client, now } = usePage();
   const { view } = client;
   const texts = useTexts("profile");
@@ -284,7 +288,7 @@ export const YouTwo = (props: { readonly name: string; readonly knowsCharacter: 
 };
 
 /** From the history on the device, so it lasts across visits. */
-export const YouTwoFriends = (props: { readonly friend: FriendView }) => {
+const YouTwoFriends = (props: { readonly friend: FriendView }) => {
   const texts = useTexts("friendship");
   const dates = useTexts("dates");
   const lines = (): readonly string[] => {
@@ -308,7 +312,7 @@ export const YouTwoFriends = (props: { readonly friend: FriendView }) => {
   );
 };
 
-export const ItsLife = (props: { readonly name: string }) => {
+const ItsLife = (props: { readonly name: string }) => {
   const texts = useTexts("life");
   const life = askNara("life", () => ({ name: props.name }), { everyMs: askEveryMs }).value;
   const friend = (name: string) => (
@@ -347,7 +351,7 @@ interface FoundNara
 }
 
 /** Finds out how a nara looks whose status my nara has not received: from the server, or from the last visit. */
-export const findElsewhere = async (
+const findElsewhere = async (
   name: string,
   client: PageContext["client"],
 ): Promise<FoundNara | undefined> => {

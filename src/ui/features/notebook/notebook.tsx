@@ -6,7 +6,7 @@ import { isCutOff } from "../../base/connection-status.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Face } from "../../components/creature.tsx";
-import { Dialog } from "../../components/dialog.tsx";
+import { Dialog } from "../../components/layout.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { excessBytes, isNoteInDanger, noteSafety, updatedDraft } from "./note-status.ts";
 import "./notebook.css";

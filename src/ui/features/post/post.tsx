@@ -10,9 +10,8 @@ import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Face } from "../../components/creature.tsx";
-import { Dialog } from "../../components/dialog.tsx";
+import { Dialog, Page } from "../../components/layout.tsx";
 import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
-import { Page } from "../../components/page.tsx";
 import { Rows } from "../../components/part.tsx";
 import { travelStatus } from "./journey.ts";
 import { isDeliveryError } from "./letters/letter-display.ts";
@@ -238,7 +237,7 @@ const Traveller = (props: {
 const previewLimit: TextLimit = { characters: 100, bytes: 800 };
 
 /** The inbox at the top of Post: each friend with a preview of the last letter, or an offer to invite one. */
-export const LetterList = () => {
+const LetterList = () => {
   const { view } = usePage().client;
   const texts = useTexts("letters");
   return (

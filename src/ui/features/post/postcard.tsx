@@ -131,7 +131,7 @@ const tilts = [-14, 9, -5, 17, -19, 4, 12, -9];
 const lifts = [0, 6, -5, 4, -6, 5, -3, 6];
 
 /** A round postmark for one hop of a postcard, in the colours of the nara that stamped it. */
-export const Postmark = (props: PostmarkProps) => {
+const Postmark = (props: PostmarkProps) => {
   const { names } = usePage();
   const { time } = useTexts("dates");
   const applyStyle = (mark: HTMLElement): void => {

@@ -50,7 +50,7 @@ export const postcardSouvenir = (card: PostcardHome, view: Seen): Souvenir => ({
 });
 
 /** @param cardId the same for each copy of the card, so that the album has it once */
-export const residentPostcardSouvenir = (
+const residentPostcardSouvenir = (
   cardId: string,
   { from, message, atMs }: CarriedPostcard,
   view: Seen,

@@ -64,6 +64,7 @@ export const Door = (props: WithStories) => {
   );
 };
 
+/** For a resident's profile: how well the two know each other, and its story so far. */
 export const CharacterStory = (props: WithStories & { readonly character: CharacterId }) => {
   const { view } = usePage().client;
   const { presents, stories } = props.texts;

@@ -2,22 +2,26 @@
  * What other features show of the residents' characters (docs/explanation/residents.md). The views
  * with their drawings and stories are loaded on demand (present-views.tsx).
  */
-import { type Component, createEffect, createMemo, Show } from "solid-js";
+import { createEffect, createMemo, Show } from "solid-js";
 import type { Language } from "../../../locales/languages.ts";
-import type { CharacterId } from "../../../nara/identity/looks.ts";
 import { shownOnline } from "../../base/connection-status.ts";
 import { usePage } from "../../base/page-context.ts";
 import { createPageInSight } from "../../base/page-visibility.ts";
-import { loadOnDemand } from "../../components/on-demand.ts";
-import { Part } from "../../components/part.tsx";
+import { onDemand } from "../../components/on-demand.tsx";
 import type { StoryTexts } from "./present-views.tsx";
-
-type PresentViews = typeof import("./present-views.tsx");
 
 const storyLoaders: Readonly<Record<Language, () => Promise<StoryTexts>>> = {
   en: () => import("../../../locales/en/resident-stories.ts"),
   es: () => import("../../../locales/es/resident-stories.ts"),
 };
+
+export const WithPresentViews = onDemand(async (language) => {
+  const [views, texts] = await Promise.all([
+    import("./present-views.tsx"),
+    storyLoaders[language](),
+  ]);
+  return { ...views, texts };
+});
 
 /** Records a meeting with each character that is online while the user can see the page. */
 export function recordMeetings(today: () => number): void {
@@ -54,41 +58,7 @@ export const PresentAtDoor = () => {
   );
   return (
     <Show when={hasHadPresent()}>
-      <Door />
+      <WithPresentViews>{({ Door, texts }) => <Door texts={texts} />}</WithPresentViews>
     </Show>
   );
 };
-
-const Door = loadView<object>((views) => views.Door);
-
-/** The album's section with all presents, and empty slots for those to come. */
-export const PresentsSection = loadView<object>((views) => views.PresentSlots);
-
-/** For a resident's profile: how well the two know each other, and its story so far. */
-export const CharacterSections = loadView<{ readonly character: CharacterId }>(
-  (views) => views.CharacterStory,
-);
-
-function loadView<Props extends object>(
-  pick: (views: PresentViews) => Component<Props & { readonly texts: StoryTexts }>,
-): Component<Props> {
-  const Loaded = (props: Props) => {
-    const { language } = usePage().catalogue;
-    const loaded = loadOnDemand(() =>
-      Promise.all([import("./present-views.tsx"), storyLoaders[language]()]),
-    );
-    return (
-      <Show when={loaded()} keyed>
-        {([views, texts]) => {
-          const View = pick(views);
-          return <View {...props} texts={texts} />;
-        }}
-      </Show>
-    );
-  };
-  return (props) => (
-    <Part>
-      <Loaded {...props} />
-    </Part>
-  );
-}

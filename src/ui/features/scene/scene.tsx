@@ -221,7 +221,7 @@ interface HintProps {
  * new person to touch their nara. The next says what the plant does tomorrow. Once, one explains what a trend
  * is.
  */
-export const Hint = (props: HintProps) => {
+const Hint = (props: HintProps) => {
   const { client, flags, now } = usePage();
   const texts = useTexts("scene");
   const day = createMemo(() => dayOf(now()));

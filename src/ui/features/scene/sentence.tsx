@@ -135,7 +135,7 @@ interface ReplyButtonProps {
 }
 
 /** Replies to what a neighbour did. The next scene shows the result. */
-export const ReplyButton = (props: ReplyButtonProps) => {
+const ReplyButton = (props: ReplyButtonProps) => {
   const { client, now } = usePage();
   const { kind, name, friendKey, nextTeaseAtMs = 0 } = props.reply;
   const texts = useTexts("scene");

@@ -6,8 +6,8 @@
  */
 
 import type { Mood } from "../../../shared/creature/face.ts";
+import { generatedName, shortName } from "../../../shared/short-name.ts";
 import type { Creatures } from "../../base/creatures.ts";
-import { writeWords } from "../../base/write-words.ts";
 
 /** Pixels from the upper left corner of the scene. */
 export interface Point {
@@ -322,3 +322,17 @@ export function placeBubble(
 }
 
 export const bottomOf = ({ top, height, tail }: Bubble): number => top + height + tail;
+
+/** Sets the text of an element that Solid does not draw. Generated names in it are shortened, and never translated. */
+export function writeWords(element: HTMLElement, text: string): void {
+  const parts = text.split(new RegExp(`\\b(${generatedName})\\b`));
+  element.textContent = parts.length === 1 ? text : "";
+  if (parts.length === 1) return;
+  // One span around all parts, because the element may be a grid.
+  element
+    .appendChild(document.createElement("span"))
+    .append(...parts.map((part, at) => (at % 2 === 1 ? untranslated(shortName(part)) : part)));
+}
+
+const untranslated = (textContent: string): HTMLElement =>
+  Object.assign(document.createElement("span"), { translate: false, textContent });

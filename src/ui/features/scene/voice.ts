@@ -118,7 +118,7 @@ export const tonesOf = (cue: Cue, temper: Temper): readonly Tone[] => {
 };
 
 /** Times with and without vibration, in turns. */
-export const vibrationsMs: Readonly<Record<Cue, readonly number[]>> = {
+const vibrationsMs: Readonly<Record<Cue, readonly number[]>> = {
   pat: [15],
   stroke: [10, 60, 10],
   carry: [20],

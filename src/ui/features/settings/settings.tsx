@@ -9,8 +9,7 @@ import { nicknameLimit } from "../../../worker/protocol.ts";
 import { blockedName } from "../../base/friend-names.ts";
 import { useViews } from "../../base/navigation.tsx";
 import { useNotifications } from "../../base/notifications.ts";
-import { usePage, useTexts } from "../../base/page-context.ts";
-import { storeLanguage } from "../../base/page-language.ts";
+import { storeLanguage, usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, type CommandAnswer, createAnswer } from "../../components/answer.tsx";
 import {
   createSettingChanges,
@@ -20,7 +19,7 @@ import {
   Toggle,
 } from "../../components/controls.tsx";
 import { Face } from "../../components/creature.tsx";
-import { Dialog } from "../../components/dialog.tsx";
+import { Dialog } from "../../components/layout.tsx";
 import { hiddenWords } from "../../components/nara-name.tsx";
 import { AddDevice, RecoveryOptions } from "../devices/recovery-options.tsx";
 import { saveBackup } from "./backups.ts";
@@ -214,7 +213,7 @@ const ThisDevice = () => {
 };
 
 /** The switch for notifications, or the reason why there are none. */
-export const NotificationSwitch = (props: { readonly answer: CommandAnswer }) => {
+const NotificationSwitch = (props: { readonly answer: CommandAnswer }) => {
   const texts = useTexts("notifications");
   const { isOn, isOverQuota, obstacle, turnOn, turnOff } = useNotifications();
   return (
@@ -241,7 +240,7 @@ export const NotificationSwitch = (props: { readonly answer: CommandAnswer }) =>
 };
 
 /** The state of the server's encrypted copy, and the switch that turns sync on or off for all devices. */
-export const SyncSettings = () => {
+const SyncSettings = () => {
   const { client, now } = usePage();
   const texts = useTexts("sync");
   const { timeAgo, cancel } = useTexts("common");
@@ -302,7 +301,7 @@ export const SyncSettings = () => {
 };
 
 /** All blocked naras, also those that my nara has forgotten. */
-export const BlockedNaras = () => {
+const BlockedNaras = () => {
   const { client } = usePage();
   const texts = useTexts("friendship");
   const answer = createAnswer();

@@ -9,7 +9,7 @@ import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, type CommandAnswer, createAnswer } from "../../components/answer.tsx";
 import { Fold, GuardedButton, TextField } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
-import { Dialog } from "../../components/dialog.tsx";
+import { Dialog } from "../../components/layout.tsx";
 import { CodeForm, EnterOrShowCode, ShownCode } from "../devices/codes.tsx";
 import { canUsePasskeys, readPasskey } from "../devices/recovery-options.tsx";
 import {
@@ -207,7 +207,7 @@ interface ConfirmNaraProps {
 }
 
 /** Shows the nara that was found, and asks before using it. Any website can open a link to a nara of its own. */
-export const ConfirmNara = ({ nara, isKeptGuest, onDone, onCancel }: ConfirmNaraProps) => {
+const ConfirmNara = ({ nara, isKeptGuest, onDone, onCancel }: ConfirmNaraProps) => {
   const { client, flags } = usePage();
   const texts = useTexts("devices");
   const question = isKeptGuest ? texts.kept : texts.found;

@@ -19,7 +19,7 @@ import { usePage, useTexts } from "../../base/page-context.ts";
 import { withJoke } from "../../base/spoken-lines.ts";
 import { Fold } from "../../components/controls.tsx";
 import { Face } from "../../components/creature.tsx";
-import { Dialog } from "../../components/dialog.tsx";
+import { Dialog } from "../../components/layout.tsx";
 import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
 import { Part } from "../../components/part.tsx";
 import { Time } from "../../components/time.tsx";
@@ -237,7 +237,7 @@ interface VirtualListProps {
  * A list of any length that renders only the visible rows. All rows have the height `--row` (hood.css), so the
  * position of each row is known without measuring it.
  */
-export const VirtualList = (props: VirtualListProps) => {
+const VirtualList = (props: VirtualListProps) => {
   const texts = useTexts("eventList");
   let scroller!: HTMLElement;
   let sampleRow!: HTMLDivElement;

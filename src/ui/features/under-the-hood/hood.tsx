@@ -14,7 +14,7 @@ import {
   TextField,
   Toggle,
 } from "../../components/controls.tsx";
-import { Dialog } from "../../components/dialog.tsx";
+import { Dialog } from "../../components/layout.tsx";
 import { recoveryText, webApiUrl } from "./descriptions.ts";
 import { EventList } from "./events.tsx";
 import { Memory } from "./memory.tsx";

@@ -39,7 +39,7 @@ export const blue = "#7cc4ee";
 export const lilac = "#b9a0f0";
 export const wood = "#c98f5e";
 
-export const serialise = (markup: Markup): string =>
+const serialise = (markup: Markup): string =>
   typeof markup === "object" ? markup.map(serialise).join("") : (markup ?? "");
 
 /** Attribute values are not escaped, so they must never come from outside. */
@@ -223,3 +223,140 @@ export function createStage(
 
 const stop = (offset: number, colour: string, opacity: number): string =>
   element("stop", { offset, "stop-color": colour, "stop-opacity": opacity });
+
+// Props that appear in several places. Those without coordinates are drawn around (0, 0).
+
+export const starlight = "#fff3c4";
+
+export const sparkle = (colour: string): Markup =>
+  shape(colour, "M0-5q1 4 5 5q-4 1-5 5q-1-4-5-5q4-1 5-5z");
+
+/** Stars from the top of the picture down to `bottom`. */
+export const starfield = (bottom: number): Markup => [
+  faded(
+    0.7,
+    scatter([0, 0, pictureWidth, bottom], [9, Math.round(bottom / 36)], () =>
+      disc(white, 0, 0, 0.9),
+    ),
+  ),
+  scatter([0, 0, pictureWidth, bottom], [5, Math.round(bottom / 64)], () => sparkle(starlight)),
+];
+
+export const cloud = (colour: string): Markup =>
+  shape(colour, "M-30 12a12 12 0 0 1-1-24a19 19 0 0 1 35-7a14 14 0 0 1 24 9a11 11 0 0 1 3 22z");
+
+/** Clouds across the whole picture, from about `y` down. */
+export const cloudBank = (colour: string, y: number, shift = 0): Markup => [
+  repeat(9, (index) =>
+    disc(
+      colour,
+      index * 44 - shift,
+      y + cycle([22, 34, 26, 40, 30], index),
+      cycle([32, 27, 34], index),
+    ),
+  ),
+  box(colour, 0, y + 34, pictureWidth, pictureHeight),
+];
+
+/** Water across the whole picture, from `y` down. */
+export const waves = (colour: string, y: number, shift = 0, height = 11): Markup =>
+  shape(colour, `M${-shift} ${y}q20 ${-height} 40 0${"t40 0".repeat(9)}V240H${-shift}z`);
+
+/** Rolling ground across the whole picture, from about `y` down. A negative `rise` begins with a dip. */
+export const hills = (colour: string, y: number, rise: number): Markup =>
+  shape(colour, `M0 ${y}q80 ${-rise} 165 0t155 ${-rise / 3}V240H0z`);
+
+export const shadow = (x: number, y: number, radius: number): Markup =>
+  faded(0.16, oval("#1c1430", x, y, radius, 2 + radius / 14));
+
+/** For the `behind` of a creature that stands on the ground. */
+export const creatureShadow = shadow(0, 0, 32);
+
+/** Like the creatures, animals and things show their mood with eyes and cheeks. */
+export const face = (eyes: "open" | "closed" | "smiling", spacing: number): Markup =>
+  symmetric(
+    at(
+      { x: spacing, y: 0 },
+      oval(pink, 4, 6, 3.8, 2.3),
+      {
+        open: [oval(ink, 0, 0, 2.3, 2.9), disc(white, 0, -1.1, 0.8)],
+        closed: line(ink, 1.7, "M-3.6 0q3.6 4 7.2 0"),
+        smiling: line(ink, 1.7, "M-3.6 1.5q3.6-5.5 7.2 0"),
+      }[eyes],
+    ),
+  );
+
+/** Swims to the left. */
+export const fish = (colour: string): Markup => [
+  outlined(shape(colour, "M-12 0q10-12 22-1l8-6v14l-8-6q-12 11-22-1z")),
+  disc(ink, -5, -1, 1.3),
+];
+
+/** Sits, and looks to the left. Its feet are at (0, 0). */
+export const bird = (colour: string, isAsleep = false): Markup => [
+  outlined(
+    line(ink, 1.2, "M-2-4v4M2-4v4"),
+    shape(gold, "M-7-15l-6 2.5l6 2z"),
+    shape(colour, "M-8-12a6.5 6.5 0 0 1 13-1q3 2 8-2q0 12-12 12q-9 0-9-9z"),
+  ),
+  line(ink, 1.1, "M0-10q2 4 6 1"),
+  isAsleep ? line(ink, 1, "M-5-13q1.7 2 3.4 0") : disc(ink, -3.5, -13, 1.1),
+];
+
+export const distantBird = (colour: string): Markup => line(colour, 1.5, "M-7-1q4-4 7 2q3-6 7-2");
+
+export const flower = (colour: string): Markup => [
+  radial(5, disc(colour, 0, -3, 2.2)),
+  disc(gold, 0, 0, 1.8),
+];
+
+export const grass = (colour: string): Markup => line(colour, 1.6, "M-3 0l-2-5M0 0v-7M3 0l2-5");
+
+/** Stands on (0, 0). */
+export const pine = (colour: string): Markup =>
+  shape(colour, "M0-40l10 15h-5l10 13h-6l10 12H-19l10-12h-6l10-13h-5z");
+
+/** Stands on (0, 0). */
+export const tree = (leaves: string, trunk: string): Markup => [
+  disc(leaves, 0, -34, 15),
+  symmetric(disc(leaves, 10, -23, 11)),
+  line(trunk, 3, "M0 0v-28M0-15l7-7"),
+];
+
+/** Stands on (0, 0). */
+export const cottage = (wall: string, roof: string, light: string): Markup => [
+  box(roof, 5, -33, 5, 12),
+  box(wall, -13, -20, 26, 22),
+  shape(roof, "M-17-18L0-34l17 16z"),
+  symmetric(box(light, 2.5, -13, 6, 7, 1)),
+];
+
+/** Stands on (0, 0). */
+export const tent = (colour: string): Markup =>
+  outlined(shape(colour, "M-20 0L0-29L20 0z"), shape(ink, "M-5 0l5-14L5 0z"));
+
+export const star = (colour: string): Markup =>
+  outlined(shape(colour, "M0-10l3.2 6l6.6 1l-4.7 4.8l1.1 6.7L0 5.5l-6.2 3l1.1-6.7L-9.8-3l6.6-1z"));
+
+export const musicNote = (colour: string): Markup => [
+  oval(colour, -2.6, 0, 3.4, 2.6),
+  line(colour, 1.6, "M0 0v-12q1 4 5 4"),
+];
+
+export const snore = (colour: string): Markup => line(colour, 1.8, "M0 0h5l-5 6h5M9-13h8l-8 9h8");
+
+/** A tie or the ribbon of a present, with its knot at (0, 0). */
+export const bow = (colour: string): Markup =>
+  outlined(symmetric(shape(colour, "M0 0C8-20 24-16 20-3Q17 4 0 0z")), disc(colour, 0, -1, 4.5));
+
+export const nightcap = (colour: string): Markup =>
+  outlined(
+    shape(colour, "M-19 7Q-14-24 12-20q16 3 20 20q-8-8-16-6l3 13z"),
+    shape(white, "M-21 5q21-8 42 0l1 7q-22-8-44 0z"),
+    disc(white, 32, 3, 5),
+  );
+
+export const sailorHat: Markup = outlined(
+  shape(white, "M-14 0L0-19L14 0z"),
+  shape(white, "M-23-3h46l-7 10h-32z"),
+);

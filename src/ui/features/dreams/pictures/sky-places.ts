@@ -1,14 +1,22 @@
 /** Places in the air, and the weather. */
 import {
   at,
+  bird,
   blue,
   box,
+  cloud,
+  cloudBank,
+  cottage,
   cream,
+  creatureShadow,
   cycle,
   type DrawPlace,
   disc,
+  distantBird,
+  face,
   faded,
   gold,
+  hills,
   ink,
   lilac,
   line,
@@ -20,25 +28,15 @@ import {
   red,
   repeat,
   scatter,
+  shadow,
   shape,
+  sparkle,
   symmetric,
+  tree,
   tube,
   white,
   wood,
 } from "./kit.ts";
-import {
-  bird,
-  cloud,
-  cloudBank,
-  cottage,
-  creatureShadow,
-  distantBird,
-  face,
-  hills,
-  shadow,
-  sparkle,
-  tree,
-} from "./props.ts";
 
 export const balloon: DrawPlace = (stage) => {
   const seeds = [5, 6, 5, 3].map((count, row) =>

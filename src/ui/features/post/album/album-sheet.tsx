@@ -6,12 +6,12 @@ import { askNara } from "../../../base/ask-nara.ts";
 import { shareImage } from "../../../base/downloads.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
-import { Dialog } from "../../../components/dialog.tsx";
+import { Dialog } from "../../../components/layout.tsx";
 import { PlainNamesIn } from "../../../components/nara-name.tsx";
-import { Part, Rows } from "../../../components/part.tsx";
+import { Rows } from "../../../components/part.tsx";
 import type { DreamViews } from "../../dreams/dream-views.tsx";
 import { WithDreamViews } from "../../dreams/load-dreams.tsx";
-import { PresentsSection } from "../../residents/residents.tsx";
+import { WithPresentViews } from "../../residents/residents.tsx";
 import { keepSouvenirs, postcardOf, type Souvenir, useAlbum } from "../souvenir.ts";
 import { type CardWords, type DrawingStyle, drawSouvenir, wordsOf } from "./draw-souvenir.ts";
 import "./album.css";
@@ -34,9 +34,7 @@ export const AlbumSheet = () => {
         <p class="help trouble">{error()}</p>
       </Show>
       <WithDreamViews>{(views) => <DreamsSection views={views} />}</WithDreamViews>
-      <Part>
-        <PresentsSection />
-      </Part>
+      <WithPresentViews>{(views) => <views.PresentSlots texts={views.texts} />}</WithPresentViews>
       <Souvenirs title={texts.postcards} souvenirs={postcards()}>
         <Link view="post">{texts.postcardHint}</Link>
       </Souvenirs>
@@ -147,7 +145,7 @@ const currentStyle = (): DrawingStyle => {
 const maxEmptySlots = 9;
 
 /** The places that were dreamed of, in the order of their discovery, followed by hints about some others. */
-export const DreamsSection = ({ views }: { readonly views: DreamViews }) => {
+const DreamsSection = ({ views }: { readonly views: DreamViews }) => {
   const { client, catalogue } = usePage();
   const { texts, DreamImage, DreamPrint } = views;
   const { value: dreams } = askNara("listDreams", (): [] => [], {
@@ -196,7 +194,7 @@ export const DreamsSection = ({ views }: { readonly views: DreamViews }) => {
   );
 };
 
-export const AlbumSection = (props: {
+const AlbumSection = (props: {
   readonly title: string;
   readonly count: string;
   readonly children: JSX.Element;
@@ -234,6 +232,6 @@ export const Slot = (props: {
   );
 };
 
-export const EmptySlot = (props: { readonly children: JSX.Element }) => (
+const EmptySlot = (props: { readonly children: JSX.Element }) => (
   <li class="slot empty-slot">{props.children}</li>
 );

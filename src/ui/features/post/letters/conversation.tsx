@@ -11,7 +11,7 @@ import { usePage, useTexts } from "../../../base/page-context.ts";
 import { daysBetween } from "../../../base/time.ts";
 import { createAnswer } from "../../../components/answer.tsx";
 import { Creature } from "../../../components/creature.tsx";
-import { Dialog } from "../../../components/dialog.tsx";
+import { Dialog } from "../../../components/layout.tsx";
 import { UnreachableNotice } from "../../moderation/moderation.tsx";
 import { History } from "./history.tsx";
 import "./conversation.css";
@@ -110,7 +110,7 @@ interface ComposerProps {
 const counterThreshold = 100;
 
 /** The field for the next letter. Its draft stays in this browser until the nara has stored the letter. */
-export const Composer = (props: ComposerProps) => {
+const Composer = (props: ComposerProps) => {
   const { client, values } = usePage();
   const texts = useTexts("letters");
   const { tooLong } = useTexts("postcards");

@@ -203,7 +203,7 @@ export const Paper = (props: { readonly letter: MomentView; readonly author: str
   );
 };
 
-export const paperId = ({ id }: Pick<MomentView, "id">): string => `letter-${id}`;
+const paperId = ({ id }: Pick<MomentView, "id">): string => `letter-${id}`;
 
 /** It is excluded from translation, because a browser that translates sends the text to a server. */
 const LetterText = (props: { readonly text: string }) => (
@@ -274,4 +274,4 @@ export const Envelope = (props: EnvelopeProps) => {
   );
 };
 
-export const isTyping = (): boolean => document.activeElement instanceof HTMLTextAreaElement;
+const isTyping = (): boolean => document.activeElement instanceof HTMLTextAreaElement;

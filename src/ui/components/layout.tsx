@@ -1,7 +1,4 @@
-/**
- * A sheet: a native modal dialog with a heading. Escape, the close button, a click outside, a swipe
- * down and the browser's own "Back" close it.
- */
+/** The two containers of a view: a sheet, and a page. */
 import { type JSX, onCleanup, onMount } from "solid-js";
 import { useViews } from "../base/navigation.tsx";
 import { useTexts } from "../base/page-context.ts";
@@ -13,6 +10,10 @@ interface DialogProps {
   readonly children: JSX.Element;
 }
 
+/**
+ * A sheet: a native modal dialog with a heading. Escape, the close button, a click outside, a swipe down
+ * and the browser's own "Back" close it.
+ */
 export const Dialog = (props: DialogProps) => {
   const { closeSheets } = useViews();
   const common = useTexts("common");
@@ -96,7 +97,7 @@ function keepFocusInside(dialog: HTMLDialogElement): void {
 const closesAfterPx = 90;
 
 /** Closes a sheet that is dragged down by its head. */
-export const closeWhenSwipedDown = (sheet: HTMLDialogElement, head: HTMLElement): void => {
+const closeWhenSwipedDown = (sheet: HTMLDialogElement, head: HTMLElement): void => {
   let startY: number | undefined;
   const move = (distancePx: number): void => {
     sheet.style.translate = distancePx > 0 ? `0 ${distancePx}px` : "";
@@ -120,3 +121,17 @@ export const closeWhenSwipedDown = (sheet: HTMLDialogElement, head: HTMLElement)
   head.addEventListener("pointerup", end);
   head.addEventListener("pointercancel", end);
 };
+
+interface PageProps {
+  readonly title: JSX.Element;
+  readonly class?: string;
+  readonly children: JSX.Element;
+}
+
+/** A page with a heading, below a strip of the landscape. */
+export const Page = (props: PageProps) => (
+  <section class={`view ${props.class ?? ""}`} aria-labelledby="page-title">
+    <h1 id="page-title">{props.title}</h1>
+    {props.children}
+  </section>
+);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { sampleNeighbour } from "../../testing/sample-view.ts";
-import { sortNeighbours } from "./sort-neighbours.ts";
+import { sampleNeighbour } from "../testing/sample-view.ts";
+import { sortNeighbours } from "./neighbour-list.ts";
 
 test("online neighbours come first, offline ones last", () => {
   const now = 1e12;
