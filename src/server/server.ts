@@ -24,14 +24,13 @@ import { openErasures } from "./erasure/erasures.ts";
 import type { Options } from "./options/options.ts";
 import { createTcpServer, labelOf } from "./plaza/plaza.ts";
 import { openBridge, openUplink } from "./plaza/uplink.ts";
-import { createHomes, createVillages, type VillageResidents } from "./plaza/villages.ts";
+import { createHomes, createVillages } from "./plaza/villages.ts";
 import { createPushEgress } from "./relay/egress.ts";
 import { openInternetOf, resolveHost } from "./relay/egress-policy.ts";
-import { createRelay, type Relay } from "./relay/relay.ts";
-import { readEarlierFiles } from "./residents/earlier-files.ts";
-import { openEmbeddedNaras } from "./residents/embedded-naras.ts";
+import { createRelay } from "./relay/relay.ts";
+import { createEmbeddedNaras } from "./residents/embedded-naras.ts";
 import { createHeapGuard, watchHeap } from "./residents/heap-guard.ts";
-import { type OwnResidents, prepareResidents } from "./residents/own-residents.ts";
+import { guideOf, prepareResidents } from "./residents/own-residents.ts";
 import { type Resident, startWebsiteResidents, websiteMemory } from "./residents/residents.ts";
 import { chooseResidents } from "./residents/souls.ts";
 import { watchCapacity } from "./store/capacity.ts";
@@ -96,7 +95,7 @@ async function startParts(
   // What the server keeps, and how it reaches other servers.
   const cluster = must(await openCluster(context, options));
   atStop(cluster.close);
-  must(await upgradeFormat(cluster.store));
+  must(await upgradeFormat(cluster.store, options.soulsFile));
   const erasures = await openErasures({ ...context, ...cluster });
   atStop(erasures.stop);
   const { bus, leases } = cluster;
@@ -105,15 +104,9 @@ async function startParts(
   const census = createCensus(context.clock, bus);
   atStop(census.stop);
   atStop(serveStatus(bus, census));
-  const souls = must(
-    await chooseResidents({
-      ...context,
-      options,
-      defaultFile: options.soulsFile,
-      shared: isInCluster ? { ...context, store } : undefined,
-    }),
-  );
-  atStop(souls.release);
+  const first = must(await chooseResidents({ ...context, store }, options));
+  atStop(() => first.release?.());
+  const { identities } = first;
 
   // Who may come in, and how much.
   const blocklist = await openBlocklist({ store, bus, log }, options);
@@ -142,17 +135,11 @@ async function startParts(
     uplinkOf: (village) =>
       (village === firstVillage ? uplink : undefined) ??
       (isInCluster ? openBridge(bus, labelOf(village)) : undefined),
-    async startResidents(village, plaza): Promise<VillageResidents> {
-      if (typeof village === "number") return residents.start(village, plaza);
-      const create = (identity: Identity, ports: Ports) =>
-        createResident(identity, { ...ports, erasures }, websiteMemory);
-      return startWebsiteResidents({ ...context, create }, plaza);
-    },
   });
   atStop(villages.stop);
   const homes = createHomes({ store, villages, villageSize: options.villageSize });
 
-  // The residents, and what they do for visitors.
+  // What the server does for its visitors.
   const sendPush =
     mesh &&
     createPushEgress({
@@ -164,8 +151,15 @@ async function startParts(
   const notifier = sendPush && (await openPushNotifier({ ...shared, publicUrl, send: sendPush }));
   atStop(() => notifier?.stop());
   const pats = openPatCounter(shared);
-  const earlier = readEarlierFiles(souls.file, log);
-  const embeddedNaras = await openEmbeddedNaras({ store, bus, homes }, earlier.looks);
+  const embeddedNaras = createEmbeddedNaras({ store, bus, homes });
+  const guides = identities.map((identity) => guideOf(context.crypto, identity));
+  const relay =
+    mesh &&
+    createRelay(
+      { ...shared, villages, homes, embeddedNaras },
+      { ...options, addressing: mesh, residents: guides },
+    );
+  atStop(() => relay?.stop());
   const api = createApi({
     ...shared,
     isSyncEnabled: options.sync,
@@ -178,28 +172,13 @@ async function startParts(
     pushHandlers: notifier?.handlers,
   });
   atStop(api.stop);
-  const residents: OwnResidents = must(
-    await prepareResidents({
-      ...{ ...shared, options, souls, homes, embeddedNaras },
-      earlierSummaries: earlier.summaries,
-      relay: () => relay,
-      create: (identity, ports, memory) => createResident(identity, { ...ports, erasures }, memory),
-    }),
+
+  // The residents.
+  const create = (identity: Identity, ports: Ports, memory = websiteMemory) =>
+    createResident(identity, { ...ports, erasures }, memory);
+  const residents = must(
+    await prepareResidents({ ...shared, options, identities, homes, embeddedNaras, relay, create }),
   );
-  const relay: Relay | undefined =
-    mesh &&
-    createRelay(
-      {
-        ...shared,
-        api,
-        villages,
-        homes,
-        guidesOf: residents.guidesOf,
-        embeddedNaras,
-      },
-      { ...options, addressing: mesh, residents: residents.keys },
-    );
-  atStop(() => relay?.stop());
 
   // Monitoring.
   const troubles = () =>
@@ -229,7 +208,7 @@ async function startParts(
     operator: { contact: options.contact, termsUrl: options.termsUrl },
     tls: certificate?.secureContext,
     admitToPlaza: villages.admit,
-    admitTunnel: relay?.admit,
+    admitTunnel: relay?.serveTunnels(api, residents.guidesOf),
     findNara: async (name) => (blocklist.hasNara(name) ? undefined : embeddedNaras.find(name)),
     troubles,
     metricsText: options.metrics ? async () => context.metrics.text(await sample()) : undefined,
@@ -254,8 +233,12 @@ async function startParts(
   atStop(webApis.stop);
 
   // The residents come last and leave first.
-  await souls.storeNewSouls();
-  villages.startHosting();
+  await first.save?.();
+  villages.startHosting(async (village, plaza) =>
+    typeof village === "number"
+      ? residents.start(village, plaza)
+      : startWebsiteResidents({ ...context, create }, plaza),
+  );
   atStop(() => villages.stopHosting().then(residents.dump));
   const guarded = { villages, memory: options.memoryMode, residents: residents.running };
   atStop(watchHeap(createHeapGuard({ ...context, ...guarded })));
@@ -266,7 +249,7 @@ async function startParts(
   return {
     url: `http${secure}://${hostAndPort(host, port)}/`,
     plazaAddresses: [`ws${secure}://${shown(port)}/mqtt`, ...otherAddresses],
-    residents: residents.keys.map(({ name }) => name),
+    residents: identities.map(({ name }) => name),
     webApis: webApis.urls,
     dump: residents.dump,
   };

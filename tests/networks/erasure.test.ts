@@ -9,11 +9,11 @@ import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { limits } from "../../src/server/base/limits.ts";
 import { createMemoryBus } from "../../src/server/cluster/bus.ts";
 import { openErasures, writeTombstones } from "../../src/server/erasure/erasures.ts";
-import { readProvenKey } from "../../src/server/relay/names.ts";
 import { openBackup } from "../../src/server/residents/backup.ts";
-import { openEmbeddedNaras } from "../../src/server/residents/embedded-naras.ts";
+import { createEmbeddedNaras } from "../../src/server/residents/embedded-naras.ts";
 import { createDailyQuota } from "../../src/server/store/capacity.ts";
 import { createMemoryStore } from "../../src/server/store/local-store.ts";
+import { readProvenKey } from "../../src/server/store/records.ts";
 import { encodeJson, type Store, tables } from "../../src/server/store/store.ts";
 import { createMemoryServer } from "../support/memory-server.ts";
 import { createNetwork, realCrypto, seedOf } from "../support/network.ts";
@@ -47,7 +47,7 @@ test("after a lively use and erasure, neither the store nor the residents know t
   }));
   const backup = openBackup({ store, clock, log, residents: guides });
   const homes = { homeOf: async () => undefined };
-  const embedded = await openEmbeddedNaras({ store, bus, homes });
+  const embedded = createEmbeddedNaras({ store, bus, homes });
   const looks = embedded.answerFor(1);
   const residents = guides.map(({ name }, at) =>
     network.join(name, { meshIp: `100.64.9.${at + 1}`, erasures }),
@@ -111,7 +111,7 @@ test("a newspaper that is replayed under another name does not tie its key to th
   const [resident, bob] = [elsewhere.join("resident"), elsewhere.join("bob")];
   for (const { clock } of [home, elsewhere]) await clock.pass({ minutes: 2 });
   const [store, bus] = [createMemoryStore(elsewhere.clock), createMemoryBus()];
-  const embedded = await openEmbeddedNaras({
+  const embedded = createEmbeddedNaras({
     store,
     bus,
     homes: { homeOf: async () => undefined },

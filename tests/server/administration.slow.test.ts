@@ -1,5 +1,5 @@
 /** The administration commands of the built server, on a data folder. tests/nats/moving.slow.test.ts has NATS. */
-import { existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, mkdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { createSystemClock } from "../../src/adapters/clock.ts";
@@ -7,7 +7,7 @@ import { openDataFolder, openStore } from "../../src/server/store/folder-store.t
 import { currentFormat, readFormat, writeFormat } from "../../src/server/store/format.ts";
 import { admin, adminError, runAdmin } from "./support/admin.ts";
 import { allowSenders, mailTo, send, takeMail } from "./support/api.ts";
-import { foldersForFile, refusalOf, residentsOf } from "./support/fixtures.ts";
+import { filesIn, foldersForFile, refusalOf, residentsOf } from "./support/fixtures.ts";
 import { expectLegacyData, writeLegacyData } from "./support/legacy-store.ts";
 import { startRelay } from "./support/relay.ts";
 
@@ -52,9 +52,9 @@ test("a running server is backed up through a pipe and restored, also with a lon
   const startedTooEarly = await startIn(target, "--residents", "1");
   expect((await restore("--replace")).stderr).toContain("Stop it first. Nothing was changed");
   await startedTooEarly.stop();
-  const souls = readFileSync(join(target, "souls"));
+  const souls = filesIn(join(target, "store", "souls"));
   expect((await restore()).stderr).toMatch(/not empty.*add --replace/);
-  expect(readFileSync(join(target, "souls"))).toEqual(souls);
+  expect(filesIn(join(target, "store", "souls"))).toEqual(souls);
   expect((await restore("--replace")).code).toBe(0);
   expect(await admin("status", "--data-dir", target)).toMatch(/^servers +none running$/m);
 

@@ -35,14 +35,14 @@ async function meetResidents(server: StartedServer) {
   return client;
 }
 
-test("by default seven residents keep their souls in a secret file of the working directory", async () => {
+test("by default seven residents keep their souls in a secret folder of the working directory", async () => {
   const settings = { cwd: newFolder(), without: ["--souls", "--residents"] };
   const before = await serverForTest("", settings);
   expect(new Set(residentsOf(before)).size).toBe(7);
-  expect(statSync(join(settings.cwd, ".nara/souls")).mode & 0o077).toBe(0);
+  expect(statSync(join(settings.cwd, ".nara/store/souls")).mode & 0o077).toBe(0);
   const beside = await serverForTest("--residents 1", settings);
   expect(residentsOf(before)).not.toContain(residentsOf(beside)[0]);
-  await eventually(() => expect(beside.stderr()).toContain("souls"));
+  await eventually(() => expect(beside.stderr()).toContain("another server"));
   await Promise.all([before.stop(), beside.stop()]);
   expect(residentsOf(await serverForTest("", settings))).toEqual(residentsOf(before));
 });
@@ -109,7 +109,6 @@ test("residents take over the visitors from the file of an earlier version, and 
   const line = `--residents 1 --souls souls --api ${port}`;
   const before = await serverForTest(line, { cwd });
   await meetResidents(before);
-  expect(before.stderr()).toContain("souls.visitors");
   await before.stop();
   rmSync(file);
 

@@ -18,7 +18,7 @@ import { openDataFolder, storeFolderIn } from "../store/folder-store.ts";
 import { currentFormat, readFormat, validateFormat } from "../store/format.ts";
 import type { AdminArgs, AdminCommand, AdminDeps, ProcessDeps } from "./command.ts";
 import { eraseCommand, inspectCommand } from "./erasure-commands.ts";
-import { exportCommand, soulsFileOf } from "./export.ts";
+import { exportCommand } from "./export.ts";
 import { importCommand } from "./import.ts";
 import { blockCommand, reportsCommand, unblockCommand } from "./moderation.ts";
 import { isServerRunning, statusCommand } from "./status.ts";
@@ -178,7 +178,7 @@ export async function connectToData(
   }
 
   const owner = ownerOf(resolve(dataDir));
-  const missing = [dataDir, soulsFileOf(options) ?? []].flat().filter((path) => !existsSync(path));
+  const missing = [dataDir, options.soulsFile ?? []].flat().filter((path) => !existsSync(path));
   const access = await openDataFolder(context, dataDir);
   if (!access.ok) return access;
   if (access.value.type === "through-server") {

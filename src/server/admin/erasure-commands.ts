@@ -4,7 +4,6 @@ import { Readable } from "node:stream";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
-import { readRegistration } from "../api/registrations.ts";
 import { withoutNamePrefix } from "../entry/blocklist.ts";
 import {
   type ErasureTarget,
@@ -14,11 +13,10 @@ import {
 } from "../erasure/erasures.ts";
 import { findEntries, type NaraSet, purge } from "../erasure/purge.ts";
 import { quoted } from "../options/given-options.ts";
-import { readProvenKey } from "../relay/names.ts";
-import { parseSouls, readSoulsFile } from "../residents/souls.ts";
+import { parseSouls, readProvenKey, readRegistration } from "../store/records.ts";
 import { type TableId, tables } from "../store/store.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
-import { soulsFileOf } from "./export.ts";
+import { readPendingSouls } from "./export.ts";
 
 export const inspectCommand: AdminCommand<ProcessDeps> = {
   operands: ["NAME"],
@@ -87,10 +85,9 @@ async function inspect(deps: ProcessDeps, name: string): Promise<Outcome<Erasure
   return accept(nara);
 }
 
-async function isResident({ store, options }: ProcessDeps, name: string): Promise<boolean> {
-  const file = soulsFileOf(options);
-  const lists = file === undefined ? [] : [readSoulsFile(file)];
-  for await (const { value } of store.table(tables.souls).scan())
+async function isResident(deps: ProcessDeps, name: string): Promise<boolean> {
+  const lists = [await readPendingSouls(deps)];
+  for await (const { value } of deps.store.table(tables.souls).scan())
     lists.push(parseSouls(fromUtf8(value)));
   return lists.some((souls) => souls.ok && souls.value.some((soul) => soul.name === name));
 }

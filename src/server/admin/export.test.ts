@@ -4,13 +4,16 @@ import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
+import { createSystemRandom } from "../../adapters/random.ts";
 import { refuse } from "../../nara/base/outcome.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { dayMs } from "../base/limits.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
 import { parseOptions } from "../options/options.ts";
+import { mintResidents, openVillageSouls } from "../residents/souls.ts";
 import { createFolderStore } from "../store/folder-store.ts";
 import { currentFormat, upgradeFormat, writeFormat } from "../store/format.ts";
+import { formatSouls, readLooks } from "../store/records.ts";
 import { type Store, tables } from "../store/store.ts";
 import { bytesOf } from "../store/store-acceptance.ts";
 import { exportCommand, exportedTables } from "./export.ts";
@@ -20,14 +23,14 @@ const value = bytesOf("value");
 const refusalWith = (text: string) => refuse(expect.stringContaining(text));
 
 /** Two stores in folders, and commands that use one export file. */
-function setUp() {
+function setUp(...args: string[]) {
   const folder = fs.mkdtempSync(join(tmpdir(), "nara-export-"));
   onTestFinished(() => fs.rmSync(folder, { recursive: true }));
   const clock = createVirtualClock();
   const file = join(folder, "backup.gz");
   const open = (name: string) =>
     createFolderStore({ folder: join(folder, name), clock, log: () => {} });
-  const parsed = parseOptions(["--souls", "off", "--blocklist", join(folder, "blocklist")], {});
+  const parsed = parseOptions(["--data-dir", folder, ...args], {});
   if (!parsed.ok || parsed.value.type !== "run") throw new Error("wrong options");
   const deps = {
     clock,
@@ -39,7 +42,7 @@ function setUp() {
     printError() {},
     showProgress() {},
   };
-  const args = (switches: string[] = []) => ({ operands: [file], switches: new Set(switches) });
+  const argsWith = (switches: string[] = []) => ({ operands: [file], switches: new Set(switches) });
   return {
     folder,
     file,
@@ -47,9 +50,9 @@ function setUp() {
     open,
     source: open("source"),
     target: open("target"),
-    exportFrom: (store: Store) => exportCommand.run(args(), { ...deps, store }),
+    exportFrom: (store: Store) => exportCommand.run(argsWith(), { ...deps, store }),
     importInto: (store: Store, ...switches: string[]) =>
-      importCommand.run(args(switches), { ...deps, store }),
+      importCommand.run(argsWith(switches), { ...deps, store }),
   };
 }
 
@@ -194,4 +197,40 @@ test("a live lease shows a server that ignores commands, and a released one does
   expect(await importInto(target, "replace")).toEqual(refusalWith("Stop it first"));
   await target.table(tables.leases).put("village 1", new Uint8Array());
   expect((await importInto(target, "replace")).ok).toBe(true);
+});
+
+const newSouls = () => formatSouls(mintResidents(2, createSystemRandom()));
+const soulsIn = async (store: Store) => formatSouls((await openVillageSouls(store, 1)).souls ?? []);
+
+test.for([0, 1])(
+  "the souls file of format %i reaches the store, by migration and by export",
+  async (format) => {
+    const { folder, source, target, exportFrom, importInto } = setUp();
+    const [file, souls] = [join(folder, "souls"), newSouls()];
+    await writeFormat(source, format);
+    fs.writeFileSync(file, `${souls}damaged`);
+    expect(await upgradeFormat(source)).toEqual(refusalWith("line 3"));
+    fs.writeFileSync(file, `# a comment\n${souls}`);
+    fs.writeFileSync(`${file}.embedded`, '{"name":"bob"}\n{"name":');
+    await exportFrom(source);
+    expect((await upgradeFormat(source)).ok).toBe(true);
+    fs.rmSync(file);
+    await importInto(target);
+    expect([await soulsIn(source), await soulsIn(target)]).toEqual([souls, souls]);
+    expect(await readLooks(source, "bob")).toBeUndefined();
+  },
+);
+
+test("an import replaces the file of --souls only with --replace", async () => {
+  const file = join(fs.mkdtempSync(join(tmpdir(), "nara-souls-")), "souls");
+  onTestFinished(() => fs.rmSync(join(file, ".."), { recursive: true }));
+  const { source, target, exportFrom, importInto } = setUp("--souls", file);
+  const souls = newSouls();
+  fs.writeFileSync(file, souls);
+  await exportFrom(source);
+  fs.writeFileSync(file, newSouls());
+  expect(await importInto(target)).toEqual(refusalWith("not empty"));
+  expect((await importInto(target, "replace")).ok).toBe(true);
+  expect(fs.readFileSync(file, "utf8")).toContain(souls);
+  expect(await soulsIn(target)).toBe(souls);
 });

@@ -5,7 +5,7 @@
  *
  * | line | content |
  * |---|---|
- * | first | `{"type":"nara-tab export","format":1,"createdAt":"2026-05-17T12:00:00.000Z"}` |
+ * | first | `{"type":"nara-tab export","format":2,"createdAt":"2026-05-17T12:00:00.000Z"}` |
  * | each entry | `{"type":"entry","table":"names","key":"alice","writtenMs":…,"value":"BASE64"}` |
  * | last | `{"type":"end","entries":2}` |
  *
@@ -23,9 +23,9 @@ import { utf8 } from "../../nara/codec/utf8.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { errorCode, errorReason, replaceFile } from "../base/file-system.ts";
 import { readBlocklistFile } from "../entry/blocklist.ts";
-import type { Options } from "../options/options.ts";
-import { lineOfSoul, readSoulsFile } from "../residents/souls.ts";
-import { readFormat, validateFormat } from "../store/format.ts";
+import { openVillageSouls } from "../residents/souls.ts";
+import { legacySoulsFile, readFormat, validateFormat } from "../store/format.ts";
+import { formatSouls, readSoulsFile } from "../store/records.ts";
 import { encodeJson, type StoredEntry, type TableSpec, tables } from "../store/store.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
 import { parseTarget } from "./moderation.ts";
@@ -35,9 +35,15 @@ export const exportedTables: readonly TableSpec[] = Object.values(tables).filter
   (spec) => spec !== tables.leases && spec !== tables.meta,
 );
 
-/** A single server has the souls of its first village in this file. A cluster has them in the table `souls`. */
-export const soulsFileOf = ({ nats, souls, soulsFile }: Options): string | undefined =>
-  (nats.length === 0 && (souls ?? soulsFile)) || undefined;
+/**
+ * The souls that a single server will import at its next start: those of `--souls`, or those of a data folder that
+ * is not migrated yet.
+ */
+export async function readPendingSouls({ store, options: { soulsFile, dataDir } }: ProcessDeps) {
+  const mayBeLegacy = dataDir && (await openVillageSouls(store, firstVillage)).souls === undefined;
+  const file = soulsFile ?? (mayBeLegacy && legacySoulsFile(dataDir));
+  return file ? readSoulsFile(file) : accept([]);
+}
 
 /**
  * Data that moves is written to its new place before it is deleted from the old one, and a scan follows the writes
@@ -97,10 +103,9 @@ async function* readEntries(deps: ProcessDeps, nowMs: number): AsyncIterable<Exp
       yield { table: spec.name, ...entry };
     }
 
-  const file = soulsFileOf(options);
-  const souls = file === undefined ? accept([]) : readSoulsFile(file);
+  const souls = await readPendingSouls(deps);
   if (!souls.ok) throw new Error(souls.refusal);
-  const value = utf8(souls.value.map(lineOfSoul).join(""));
+  const value = utf8(formatSouls(souls.value));
   if (value.length > 0)
     yield { table: tables.souls.name, key: String(firstVillage), writtenMs: nowMs, value };
   if (options.blocklist !== undefined) yield* readFileBlocks(options.blocklist, deps, nowMs);

@@ -2,20 +2,22 @@
  * `nara-tab import`: fills a data folder or NATS from an export. It reads the file twice, first only to verify it.
  * While it writes, the stored format is "importing", so no server starts on incomplete data.
  */
-import { type FileHandle, mkdir, mkdtemp, open, rm, writeFile } from "node:fs/promises";
+
+import { existsSync } from "node:fs";
+import { type FileHandle, mkdtemp, open, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import pLimit from "p-limit";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, errorMessage, type Outcome, refuse } from "../../nara/base/outcome.ts";
-import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
-import { errorReason, replaceFile } from "../base/file-system.ts";
-import { lineOfSoul, readSoulsFile } from "../residents/souls.ts";
+import { errorReason } from "../base/file-system.ts";
+import { openVillageSouls, writeSoulsFile } from "../residents/souls.ts";
 import * as format from "../store/format.ts";
-import { type Store, tables } from "../store/store.ts";
+import { formatSouls, readSoulsFile } from "../store/records.ts";
+import type { Store } from "../store/store.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
-import { decodeExport, type ExportedEntry, exportedTables, soulsFileOf } from "./export.ts";
+import { decodeExport, type ExportedEntry, exportedTables } from "./export.ts";
 import { isServerRunning } from "./status.ts";
 
 /** What the first pass has learnt about the file. */
@@ -23,8 +25,6 @@ interface Summary {
   readonly format: number;
   readonly entries: number;
   readonly entriesByTable: ReadonlyMap<string, number>;
-  /** Those of the first village, in the syntax of a souls file. */
-  readonly souls: string;
 }
 
 /** Values have up to 1 MB, so this stays below the backlog that a table accepts. */
@@ -42,7 +42,7 @@ export const importCommand: AdminCommand<ProcessDeps> = {
     try {
       file = path === "-" ? await spool(deps.stdin) : await open(path);
       const summary = await verifyFile(file, deps);
-      await verifyTarget(summary, switches.has("replace"), deps);
+      await verifyTarget(switches.has("replace"), deps);
       consequence = "The data is incomplete, so run the import again";
       return await replaceData(file, summary, deps);
     } catch (error) {
@@ -57,19 +57,17 @@ export const importCommand: AdminCommand<ProcessDeps> = {
 
 async function verifyFile(file: FileHandle, { showProgress }: ProcessDeps): Promise<Summary> {
   let entries = 0;
-  let souls = "";
   const entriesByTable = new Map<string, number>();
   const version = await decodeExport(readFromStart(file), (entry) => {
     const { name } = specOf(entry);
     entriesByTable.set(name, (entriesByTable.get(name) ?? 0) + 1);
-    if (isFirstSouls(entry)) souls = fromUtf8(entry.value);
     entries += 1;
     showProgress(`Verifying the file (${entries} entries so far)`);
   });
-  return { format: version, entries, entriesByTable, souls };
+  return { format: version, entries, entriesByTable };
 }
 
-async function verifyTarget({ souls }: Summary, mayReplace: boolean, deps: ProcessDeps) {
+async function verifyTarget(mayReplace: boolean, deps: ProcessDeps) {
   const { store, options } = deps;
   if (await isServerRunning(deps))
     throw new Error(
@@ -88,9 +86,7 @@ async function verifyTarget({ souls }: Summary, mayReplace: boolean, deps: Proce
     const { length } = await store.table(spec).list("");
     if (length > 0) used.push(`${spec.name}: ${length}`);
   }
-  const soulsFile = soulsFileOf(options);
-  if (soulsFile !== undefined && ![souls, ""].includes(readSouls(soulsFile) ?? "unreadable"))
-    used.push(soulsFile);
+  if (options.soulsFile && existsSync(options.soulsFile)) used.push(options.soulsFile);
   if (used.length > 0) {
     const shown = [...used.slice(0, 6), ...(used.length > 6 ? ["…"] : [])].join(", ");
     throw new Error(
@@ -106,8 +102,6 @@ async function replaceData(
 ): Promise<Outcome<void>> {
   const { store, clock, options, print, showProgress } = deps;
   await markFormat(store, "importing");
-  const soulsFile = soulsFileOf(options);
-  if (soulsFile !== undefined) await writeSouls(soulsFile, summary.souls);
   await deleteAllEntries(deps);
 
   let [done, expired] = [0, 0];
@@ -116,7 +110,7 @@ async function replaceData(
     const spec = specOf(entry);
     const nowMs = msOf(clock.nowNs());
     if (entry.writtenMs + spec.keptMs <= nowMs) expired += 1;
-    else if (soulsFile === undefined || !isFirstSouls(entry)) {
+    else {
       const writtenMs = Math.min(entry.writtenMs, nowMs);
       const result = await store.table(spec).put(entry.key, entry.value, writtenMs);
       // The export of a running server also has entries that were deleted meanwhile, so it can exceed a capacity.
@@ -135,8 +129,9 @@ async function replaceData(
   );
   await flush();
 
+  if (options.soulsFile) await updateSoulsFile(store, options.soulsFile);
   await markFormat(store, summary.format);
-  const upgraded = await format.upgradeFormat(store);
+  const upgraded = await format.upgradeFormat(store, options.soulsFile);
   if (!upgraded.ok) return upgraded;
   const skipped = expired > 0 ? `, and skipped ${expired} that have expired since the export` : "";
   print(`Imported ${done - expired - overflow.length} entries${skipped}.`);
@@ -169,24 +164,14 @@ function specOf({ table }: ExportedEntry) {
   throw new Error(`the file is damaged or from a newer version: the table "${table}" is unknown`);
 }
 
-const isFirstSouls = ({ table, key }: ExportedEntry): boolean =>
-  table === tables.souls.name && key === String(firstVillage);
-
-/** Returns the souls without comments, or undefined if the file is invalid or unreadable. */
-function readSouls(file: string): string | undefined {
-  const souls = readSoulsFile(file);
-  return souls.ok ? souls.value.map(lineOfSoul).join("") : undefined;
-}
-
-async function writeSouls(file: string, souls: string): Promise<void> {
-  // The file of `--souls` may be a read-only secret that is correct already.
-  if (readSouls(file) === souls) return;
-  try {
-    await mkdir(dirname(file), { recursive: true, mode: 0o700 });
-    await replaceFile(file, souls, 0o600);
-  } catch (error) {
-    throw new Error(`${file} cannot be written (${errorReason(error)})`);
-  }
+/** Otherwise the file would replace the imported souls at the next start. */
+async function updateSoulsFile(store: Store, file: string): Promise<void> {
+  const { souls = [] } = await openVillageSouls(store, firstVillage);
+  const current = readSoulsFile(file);
+  // It may be a read-only secret that is correct already.
+  if (current.ok && formatSouls(current.value) === formatSouls(souls)) return;
+  const written = await writeSoulsFile(file, souls, "replace");
+  if (!written.ok) throw new Error(written.refusal);
 }
 
 /** Copies a stream into a temporary file without a name, which disappears even if the process is killed. */

@@ -1,4 +1,5 @@
 /** `nara-tab reports`, `block` and `unblock`. Each key of the table `blocks` is a name, a public key or a network. */
+
 import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
@@ -12,8 +13,7 @@ import {
   withoutNamePrefix,
 } from "../entry/blocklist.ts";
 import { quoted } from "../options/given-options.ts";
-import { readProvenKey } from "../relay/names.ts";
-import { readLooks } from "../residents/embedded-naras.ts";
+import { readLooks, readProvenKey } from "../store/records.ts";
 import { decodeJson, encodeJson, type Table, tables } from "../store/store.ts";
 import type { AdminCommand } from "./command.ts";
 

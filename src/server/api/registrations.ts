@@ -3,11 +3,11 @@
  * after its last visit. Those of other naras expire much earlier (relay/names.ts, plaza/villages.ts).
  */
 
-import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
 import { growthOf } from "../store/capacity.ts";
+import { registrationSchema } from "../store/records.ts";
 import { decodeJson, encodeJson, type Store, tables } from "../store/store.ts";
 import type { ApiCaller } from "./handler.ts";
 
@@ -22,19 +22,8 @@ export interface RegistrarDeps {
 /** Creates or renews the caller's registration in the background. After a failure, the next call tries again. */
 export type Register = (caller: ApiCaller) => void;
 
-const registrationSchema = v.object({
-  key: v.string(),
-  village: v.optional(v.number()),
-  renewedAtMs: v.number(),
-});
-
-const tableIn = (store: Store) => store.table(tables.registrations);
-
-export const readRegistration = async (store: Store, name: string) =>
-  decodeJson(registrationSchema, await tableIn(store).get(name));
-
 export function createRegistrar({ store, clock, villageOf, renewData }: RegistrarDeps): Register {
-  const table = tableIn(store);
+  const table = store.table(tables.registrations);
   const running = new Set<string>();
   /** When the registration of each connection is due again, so that most requests read nothing. */
   const dueAtMs = new WeakMap<ApiCaller, number>();

@@ -20,8 +20,8 @@ import { isSignedBy } from "../../nara/services/postcards/chain.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { wereErasedTogether } from "../erasure/erasures.ts";
-import { readProvenKey } from "../relay/names.ts";
 import { growthOf } from "../store/capacity.ts";
+import { readProvenKey } from "../store/records.ts";
 import { encodeJson, type Store, tables } from "../store/store.ts";
 import { type ApiHandlers, responseTo } from "./handler.ts";
 

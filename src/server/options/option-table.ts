@@ -314,7 +314,7 @@ export const optionTable = {
   },
   souls: {
     value: "FILE|off",
-    help: "file with the residents' souls (DATA-DIR/souls); off: new ones at each start, and no data folder by default",
+    help: "file with the residents' souls, instead of the stored ones; off: new ones at each start, and no data folder by default",
     schema: pathOrOff,
     isPath: true,
   },

@@ -315,7 +315,6 @@ test.for([
   expect(optionsOf(line)).toMatchObject({
     dataDir,
     isDataDirNamed: line.includes("--data-dir"),
-    soulsFile: dataDir && `${dataDir}/souls`,
     blocklist: dataDir && `${dataDir}/blocklist`,
   });
 });

@@ -55,7 +55,7 @@ interface DerivedOptions {
   /** Undefined: the server keeps nothing on its disk. */
   readonly dataDir: string | undefined;
   readonly isDataDirNamed: boolean;
-  /** The file in the data folder, which is used unless `--souls` is given. */
+  /** The file of `--souls`, unless the server is in a cluster. Its souls replace the stored ones at each start. */
   readonly soulsFile: string | undefined;
   /** How naras with a tunnel get addresses. Undefined: there are no tunnels. */
   readonly mesh: Addressing | undefined;
@@ -201,7 +201,7 @@ function optionsFrom(
     dataDir,
     backup: values.backup && (isInCluster || dataDir !== undefined),
     isDataDirNamed: given.has("data-dir"),
-    soulsFile: dataDir && join(dataDir, "souls"),
+    soulsFile: (!isInCluster && souls) || undefined,
     blocklist: values.blocklist ?? (dataDir && join(dataDir, "blocklist")),
     mesh: addressingFrom(values),
   };

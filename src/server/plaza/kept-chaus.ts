@@ -43,7 +43,7 @@ export interface KeptChausParts extends Pick<ServerContext, "clock" | "crypto"> 
 }
 
 interface WaitingChau {
-  readonly chau: Introduction;
+  readonly chau: PresenceEvent;
   readonly stopTimer: Cancel;
 }
 
@@ -59,11 +59,11 @@ export function createKeptChaus(parts: KeptChausParts): KeptChaus {
 
   const keyOf = ({ name, publicKey }: NaraKey): string => `${village}/${name} ${publicKey}`;
   /** A kept chau is dated ahead, to the time when it is published. */
-  const read = (text: string): Introduction | undefined => {
+  const read = (text: string): PresenceEvent | undefined => {
     const chau = readIntroduction(text, clock.nowNs() + nsOfMs(returnToPlazaMs));
     return chau?.event.kind === "chau" ? chau : undefined;
   };
-  const isLatestValid = async (chau: Introduction): Promise<boolean> => {
+  const isLatestValid = async (chau: PresenceEvent): Promise<boolean> => {
     const [isValid] = await crypto.verify([chau.claim()]);
     const earlier = waiting.get(keyOf(chau.author))?.chau;
     return isValid === true && chau.event.tsNs > (earlier?.event.tsNs ?? 0n);
@@ -72,7 +72,7 @@ export function createKeptChaus(parts: KeptChausParts): KeptChaus {
     waiting.get(keyOf(nara))?.stopTimer();
     if (waiting.delete(keyOf(nara))) void table.delete(keyOf(nara));
   };
-  const publish = ({ author, event }: Introduction): void => {
+  const publish = ({ author, event }: PresenceEvent): void => {
     cancel(author);
     parts.publish(utf8(encodeSyncEvent(event)));
   };
@@ -126,7 +126,7 @@ export interface NaraKey {
  * Hey_theres and chaus contain the key of their author. So the server can verify them without knowing
  * their author. (docs/reference/protocol/events-and-ledger.md §1, §3)
  */
-export interface Introduction {
+export interface PresenceEvent {
   readonly event: SyncEventOf<"hey-there" | "chau">;
   readonly author: NaraKey;
   /** What to verify before you believe anything in the event. */
@@ -139,7 +139,7 @@ export const maxIntroductionBytes = 4 * 1024;
 const maxAgeNs = 300_000_000_000n;
 
 /** Undefined for other texts, and for events that are invalid, too old or from the future. */
-export function readIntroduction(text: string, nowNs: bigint): Introduction | undefined {
+export function readIntroduction(text: string, nowNs: bigint): PresenceEvent | undefined {
   const decoded = decodeSyncEvent(text);
   if (!decoded.ok) return undefined;
   const event = decoded.value;

@@ -32,17 +32,15 @@ function createServers() {
       },
       census: createCensus(clock, bus),
       uplinkOf: (village) => openBridge(bus, String(village)),
-      async startResidents(village) {
-        const note = (what: string) =>
-          void (village !== 1 && log.push(`${village} ${what} ${name}`));
-        note("starts at");
-        return {
-          joined: Promise.resolve(),
-          stop: async (isReplaced) => note(isReplaced ? "is lost at" : "stops at"),
-        };
-      },
     });
-    villages.startHosting();
+    villages.startHosting(async (village) => {
+      const note = (what: string) => void (village !== 1 && log.push(`${village} ${what} ${name}`));
+      note("starts at");
+      return {
+        joined: Promise.resolve(),
+        stop: async (isReplaced) => note(isReplaced ? "is lost at" : "stops at"),
+      };
+    });
     const seat = (village: VillageId) => {
       const taken = villages.seat(village, source);
       return taken.ok ? taken.value : expect.fail(taken.refusal);

@@ -14,12 +14,12 @@ import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { firstVillage, type VillageWish } from "../../tunnel/handshake.ts";
-import { readRegistration } from "../api/registrations.ts";
 import { limits } from "../base/limits.ts";
 import type { Census } from "../cluster/census.ts";
 import type { Lease, Leases } from "../cluster/leases.ts";
 import { type Connection, closeCode } from "../entry/connection.ts";
 import { overLimit, type Source } from "../entry/sources.ts";
+import { readRegistration } from "../store/records.ts";
 import { type Store, tables } from "../store/store.ts";
 import {
   createPlaza,
@@ -38,13 +38,14 @@ export interface VillageResidents {
   stop(isReplaced: boolean): Promise<void>;
 }
 
+export type StartResidents = (village: VillageId, plaza: ServerPlaza) => Promise<VillageResidents>;
+
 export interface VillagesParts extends PlazaParts {
   readonly leases: Leases;
   readonly census: Census;
   /** The only websites that may have a village. An empty list means all. */
   readonly websites: readonly string[];
   uplinkOf(village: VillageId): Uplink | undefined;
-  startResidents(village: VillageId, plaza: ServerPlaza): Promise<VillageResidents>;
 }
 
 /** A nara counts for the size of its village, and keeps the residents there, until it leaves its seat. */
@@ -70,7 +71,7 @@ export interface Villages {
   hostAtMost(count: number): void;
   gauges(): Readonly<Record<"villages_open" | "villages_hosted" | "plaza_clients", number>>;
   /** Before this, no residents run. */
-  startHosting(): void;
+  startHosting(start: StartResidents): void;
   /** The residents hear the chaus that still wait, and leave. Other servers can take them over. */
   stopHosting(): Promise<void>;
   /** Disconnects all clients. */
@@ -104,7 +105,8 @@ export function createVillages(parts: VillagesParts): Villages {
   /** For each kind, the villages whose residents run here, the earliest first. */
   const own = { hosted: new Set<Village>(), room: limits.village.hosted };
   const ofWebsites = { hosted: new Set<Village>(), room: limits.website.hosted };
-  let isHosting = false;
+  /** Undefined while this server hosts no residents. */
+  let startResidents: StartResidents | undefined;
   let stopTending: Cancel = () => {};
 
   const kindOf = (id: VillageId) => (typeof id === "number" ? own : ofWebsites);
@@ -117,7 +119,7 @@ export function createVillages(parts: VillagesParts): Villages {
     return rank < room || village.id === firstVillage;
   };
 
-  const takeResidents = async (village: Village): Promise<VillageState> => {
+  const takeResidents = async (village: Village, start: StartResidents): Promise<VillageState> => {
     const { id, plaza } = village;
     const lease = await parts.leases.take(labelOf(id));
     // Other villages may have taken the last room meanwhile.
@@ -127,7 +129,7 @@ export function createVillages(parts: VillagesParts): Villages {
     }
     kindOf(id).hosted.add(village);
     log({ level: "info", service: "plaza", text: `the residents of ${labelOf(id)} run here` });
-    return { is: "host", lease, residents: await parts.startResidents(id, plaza) };
+    return { is: "host", lease, residents: await start(id, plaza) };
   };
   const giveUpResidents = async (
     { id }: Village,
@@ -150,17 +152,17 @@ export function createVillages(parts: VillagesParts): Villages {
     const { id, state } = village;
     if (village.users > 0 || id === firstVillage) village.usedAtMs = clock.monotonicMs();
     if (isInhabited(id)) village.inhabitedAtMs = clock.monotonicMs();
-    const mayHost = isHosting && hasRoomFor(village);
+    const start = hasRoomFor(village) ? startResidents : undefined;
     if (state.is === "host") {
-      if (mayHost && state.lease.isHeld() && isRecent(village.inhabitedAtMs)) return;
+      if (start && state.lease.isHeld() && isRecent(village.inhabitedAtMs)) return;
       kindOf(id).hosted.delete(village);
       change(village, giveUpResidents(village, state));
     } else if (state.is === "guest" && !isRecent(village.usedAtMs)) {
       villages.delete(id);
       village.leavePlace();
       void village.plaza.stop();
-    } else if (state.is === "guest" && mayHost && isInhabited(id)) {
-      change(village, takeResidents(village));
+    } else if (state.is === "guest" && start && isInhabited(id)) {
+      change(village, takeResidents(village, start));
     }
   };
   const tendAll = (): void => {
@@ -284,14 +286,14 @@ export function createVillages(parts: VillagesParts): Villages {
       villages_hosted: all().filter(({ state }) => state.is === "host").length,
       plaza_clients: all().reduce((sum, { plaza }) => sum + plaza.clientNames().length, 0),
     }),
-    startHosting() {
-      isHosting = true;
+    startHosting(start) {
+      startResidents = start;
       tendAll();
     },
     async stopHosting() {
       stopTending();
       await Promise.all(all().map(({ plaza }) => plaza.flush()));
-      isHosting = false;
+      startResidents = undefined;
       const rest = async (village: Village): Promise<void> => {
         await whenSettled(village);
         tend(village);

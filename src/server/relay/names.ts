@@ -6,12 +6,11 @@
 import { LRUCache } from "lru-cache";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
-import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { readRegistration } from "../api/registrations.ts";
+import { utf8 } from "../../nara/codec/utf8.ts";
 import { dayMs, limits } from "../base/limits.ts";
 import type { NaraKey } from "../plaza/kept-chaus.ts";
-import { readLooks } from "../residents/embedded-naras.ts";
 import { type DailyQuota, dayOf, growthOf } from "../store/capacity.ts";
+import { readReservedKey } from "../store/records.ts";
 import { type Store, tables } from "../store/store.ts";
 
 /** Residents pass no `quota`. */
@@ -35,22 +34,6 @@ export interface NameOwnersParts {
   metKeyOf(name: string): Promise<string | undefined>;
   /** The key in a nara's looks, which may not have signed the name. It only keeps other keys from claiming it. */
   unprovenKeyOf(name: string): Promise<string | undefined>;
-}
-
-/**
- * The key that has proven this name, according to the store. Commands and reports attribute no other key to a name.
- * Naras without a tunnel, such as Go naras, have no reservation, so only their looks contain their key.
- */
-export async function readProvenKey(store: Store, name: string): Promise<string | undefined> {
-  const reserved = await readReservedKey(store, name);
-  if (reserved !== undefined) return reserved;
-  const looks = await readLooks(store, name);
-  return looks?.isKeyProven ? looks.publicKey : undefined;
-}
-
-async function readReservedKey(store: Store, name: string): Promise<string | undefined> {
-  const stored = await store.table(tables.names).get(name);
-  return stored ? fromUtf8(stored) : (await readRegistration(store, name))?.key;
 }
 
 export function createNameOwners(parts: NameOwnersParts): NameOwners {

@@ -18,7 +18,6 @@ import type { RequestRules } from "../entry/request-rules.ts";
 import type { Sources } from "../entry/sources.ts";
 import type { Erasures } from "../erasure/erasures.ts";
 import type { Homes, Villages } from "../plaza/villages.ts";
-import type { EmbeddedNaras } from "../residents/embedded-naras.ts";
 import { type Store, tables } from "../store/store.ts";
 import {
   type Addressing,
@@ -45,7 +44,6 @@ import { createReadPermits, createResidentMesh } from "./resident-mesh.ts";
 import { visit } from "./session.ts";
 
 export interface RelayParts extends ServerContext {
-  readonly api: Api;
   readonly sources: Sources;
   readonly rules: RequestRules;
   readonly blocklist: Blocklist;
@@ -54,9 +52,14 @@ export interface RelayParts extends ServerContext {
   readonly bus: Bus;
   readonly villages: Pick<Villages, "first" | "plazaOf">;
   readonly homes: Homes;
-  guidesOf(village: number): Promise<readonly Guide[]>;
-  readonly embeddedNaras: Pick<EmbeddedNaras, "lookUp" | "provenKeyOf">;
+  /** The keys of naras that the residents have met. */
+  readonly embeddedNaras: {
+    lookUp(name: string): Promise<{ readonly publicKey: string } | undefined>;
+    provenKeyOf(name: string): Promise<string | undefined>;
+  };
 }
+
+type GuidesOf = (village: number) => Promise<readonly Guide[]>;
 
 export interface RelaySettings {
   /** The address to listen on. */
@@ -71,11 +74,11 @@ export interface RelaySettings {
 }
 
 export interface Relay {
-  /** Takes a new WebSocket at `/tunnel`. @param host the `host:port` that the nara has called */
-  admit(connection: Connection, host: string): void;
+  /** Returns the handler of WebSockets at `/tunnel`, whose `host` is the `host:port` that the nara has called. */
+  serveTunnels(api: Api, guidesOf: GuidesOf): (connection: Connection, host: string) => void;
   readonly names: Pick<NameOwners, "claim" | "ownerOf">;
   /** The resident gets its address soon (`onChange`), and has it until it leaves. */
-  connectResident(resident: NaraInVillage): MeshTransport & { leave(): void };
+  connectResident(resident: NaraInVillage, guidesOf: GuidesOf): MeshTransport & { leave(): void };
   /** Whether this nara has a tunnel to this server now, or has opened one to another server of the cluster. */
   hasVisitor(name: string): boolean;
   /** For `/metrics`. */
@@ -121,11 +124,11 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
     openInternet: openInternetOf(clock, settings),
   });
   const routes = createRoutes({ ...parts, egress, present, addressesIn });
-  const directoryOf = (asker: NaraInVillage) =>
-    directoryFor({ ...parts, present, announced, names }, asker);
+  const directoryOf = (guidesOf: GuidesOf) => (asker: NaraInVillage) =>
+    directoryFor({ ...parts, present, announced, names, guidesOf }, asker);
   const activeUsers = parts.store.table(tables.activeUsers);
   const markActive = (name: string): void => void activeUsers.put(name, new Uint8Array());
-  const visitParts = { ...parts, names, present, routes, directoryFor: directoryOf, markActive };
+  const visitParts = { ...parts, names, present, routes, markActive };
   const newPermit = createReadPermits();
   let isStopping = false;
 
@@ -144,17 +147,22 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
   }, tables.activeUsers.keptMs / 2);
 
   return {
-    admit(connection, host) {
+    serveTunnels: (api, guidesOf) => (connection, host) => {
       // The reason may be a name, or a text of the nara, so it cannot be a label.
       connection.onClose((reason) => reason !== "" && metrics.refuse("a tunnel that was closed"));
       if (isStopping) connection.close(closeCode.goingAway, goingAwayText);
-      else void visit(visitParts, connection, host);
+      else
+        void visit(
+          { ...visitParts, api, guidesOf, directoryFor: directoryOf(guidesOf) },
+          connection,
+          host,
+        );
     },
     names,
-    connectResident(resident) {
+    connectResident(resident, guidesOf) {
       const source = sources.residents;
       const route = routes.fromNara(resident, source);
-      const directory = directoryOf(resident);
+      const directory = directoryOf(guidesOf)(resident);
       const mesh = createResidentMesh({ clock, source, newPermit, route, directory });
       let leavePresent: Cancel = () => {};
       const arrived = present.add({

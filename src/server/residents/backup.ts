@@ -47,8 +47,6 @@ export interface BackupParts {
   readonly log: Log;
   /** All residents that will be restored. */
   readonly residents: readonly Guide[];
-  /** Used if the store has no summaries yet. */
-  readonly earlierSummaries?: readonly Acquaintance[];
 }
 
 export interface ResidentsBackup {
@@ -84,14 +82,18 @@ export function openBackup(parts: BackupParts): ResidentsBackup {
     delete: async (key) => !isAbandoned && kept.delete(key),
   };
   const summaryList = createChunkedList<Acquaintance>({
-    ...{ table, clock, prefix: `${prefix}/summaries` },
+    table,
+    clock,
+    prefix: `${prefix}/summaries`,
     timeOf: ({ life }) => life.lastSeenMs,
     versionOf: encodeSummary,
     encode: encodeSummary,
     decode: (line) => valueIn(decodeGo(acquaintanceType, line)),
   });
   const eventList = createChunkedList<SyncEvent>({
-    ...{ table, clock, prefix: `${prefix}/events` },
+    table,
+    clock,
+    prefix: `${prefix}/events`,
     timeOf: ({ tsNs }) => msOf(tsNs),
     // The id of a checkpoint does not cover its votes.
     versionOf: (event) =>
@@ -111,7 +113,7 @@ export function openBackup(parts: BackupParts): ResidentsBackup {
   const readSummaries = async (): Promise<readonly Acquaintance[]> => {
     const { items, damaged } = await summaryList.read();
     if (damaged > 0) log("warn", `damaged summaries are ignored (${damaged})`);
-    const entries = medianEntries(items.length > 0 ? items : (parts.earlierSummaries ?? []));
+    const entries = medianEntries(items);
     for (const { name, publicKey } of entries)
       if (keys.some((key) => key.name === name && key.publicKey !== publicKey)) reborn.add(name);
     const nowMs = msOf(clock.nowNs());

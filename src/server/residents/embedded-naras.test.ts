@@ -8,7 +8,7 @@ import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
 import { createMemoryStore } from "../store/local-store.ts";
 import type { Store } from "../store/store.ts";
-import { type AskedResident, openEmbeddedNaras } from "./embedded-naras.ts";
+import { type AskedResident, createEmbeddedNaras } from "./embedded-naras.ts";
 
 const newStore = () => createMemoryStore(createVirtualClock());
 
@@ -19,7 +19,7 @@ const partsWith = (store: Store) => ({
 });
 
 async function knownTo(residents: readonly AskedResident[], store = newStore()) {
-  const known = await openEmbeddedNaras(partsWith(store));
+  const known = createEmbeddedNaras(partsWith(store));
   const { add, write } = known.answerFor(1);
   for (const resident of residents) add(resident);
   return { ...known, write };
@@ -91,18 +91,6 @@ test("an embedded nara is asleep after a restart", async () => {
   await network.clock.advance(1);
   const asleep = { ...carol, buzz: 0, isOnline: false, lastAction: null };
   expect(await (await knownTo([], store)).find("carol")).toEqual(asleep);
-});
-
-test("the looks from the file of an earlier version move into the store, without its damaged lines", async () => {
-  const store = newStore();
-  const network = createNetwork();
-  const known = await knownTo([network.join("alice")]);
-  const line = JSON.stringify(await known.find("alice"));
-  await openEmbeddedNaras(partsWith(store), [line, '{"name":"bob"}', '{"name":']);
-  await network.clock.advance(1);
-  const restarted = await knownTo([], store);
-  expect(await restarted.find("alice")).toMatchObject({ name: "alice", isOnline: false });
-  expect(await restarted.find("bob")).toBeUndefined();
 });
 
 test("a nara keeps its looks if its first reader comes after a restart", async () => {

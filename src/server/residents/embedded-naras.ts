@@ -1,7 +1,6 @@
 /** What the residents know about a nara, for embeds and pictures on other websites. */
 
 import { LRUCache } from "lru-cache";
-import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { chosenQuip, hasQuips } from "../../nara/events/quips.ts";
@@ -16,6 +15,7 @@ import { firstVillage } from "../../tunnel/handshake.ts";
 import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { Homes } from "../plaza/villages.ts";
+import { type KnownNara, readLooks } from "../store/records.ts";
 import { type Store, type Table, tables } from "../store/store.ts";
 
 /** The part of a resident that is asked. */
@@ -51,32 +51,13 @@ export interface EmbeddedNarasParts {
   readonly homes: Pick<Homes, "homeOf">;
 }
 
-interface KnownNara extends EmbeddedNara {
-  /** The signature of a newspaper does not cover the name, so anybody can replay one under another name. */
-  readonly isKeyProven: boolean;
-}
-
-/** Reads the stored looks of a nara, also while no server runs. */
-export async function readLooks(store: Store, name: string): Promise<KnownNara | undefined> {
-  const stored =
-    (await store.table(tables.metLooks).get(name)) ??
-    (await store.table(tables.embeddedLooks).get(name));
-  return stored && asleep(fromUtf8(stored));
-}
-
 /** A request is a name. The answer is a `KnownNara` as JSON, or null. */
 const subjectOf = (village: number): string => `looks in ${village}`;
 const answerMs = 2000;
 
-/** @param earlierLines looks as JSON, from the file in which earlier versions kept them */
-export async function openEmbeddedNaras(
-  { store, bus, homes }: EmbeddedNarasParts,
-  earlierLines: readonly string[] = [],
-): Promise<EmbeddedNaras> {
+export function createEmbeddedNaras({ store, bus, homes }: EmbeddedNarasParts): EmbeddedNaras {
   const met = openKeptLooks(store.table(tables.metLooks));
   const embedded = openKeptLooks(store.table(tables.embeddedLooks));
-  for (const nara of earlierLines.flatMap((line) => asleep(line) ?? []))
-    if ((await embedded.get(nara.name)) === undefined) await embedded.keep(nara);
 
   const villageOf = async (name: string) => (await homes.homeOf(name)) ?? firstVillage;
   const withKeptLooks = async (name: string, known: KnownNara | undefined) => {
@@ -174,16 +155,7 @@ function openKeptLooks(table: Table) {
       written.set(nara.name, textOf(nara));
       return table.put(nara.name, utf8(textOf(nara)));
     },
-    async get(name: string): Promise<EmbeddedNara | undefined> {
-      const stored = await table.get(name);
-      return stored && asleep(fromUtf8(stored));
-    },
   };
-}
-
-function asleep(stored: string): KnownNara | undefined {
-  const looks = v.safeParse(storedLooks, stored);
-  return looks.success ? { ...looks.output, isOnline: false, lastAction: null } : undefined;
 }
 
 /** Residents that have restarted may know only the hey_there of a nara, which contains no looks. The shape follows from the id. */
@@ -223,27 +195,6 @@ const looksOf = (nara: EmbeddedLooks): EmbeddedLooks => {
   const { name, id, publicKey, aura, personality, flair, trend, trendEmoji, buzz } = nara;
   return { name, id, publicKey, aura, personality, flair, trend, trendEmoji, buzz };
 };
-
-const storedLooks = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.object({
-    name: v.string(),
-    id: v.string(),
-    publicKey: v.string(),
-    aura: v.object({ primary: v.string(), secondary: v.string() }),
-    personality: v.object({
-      agreeableness: v.number(),
-      sociability: v.number(),
-      chill: v.number(),
-    }),
-    flair: v.string(),
-    trend: v.string(),
-    trendEmoji: v.string(),
-    buzz: v.number(),
-    isKeyProven: v.optional(v.boolean(), false),
-  }),
-);
 
 interface LastActions {
   /** Null if the ledger contains none, or has forgotten the last one. */

@@ -3,7 +3,7 @@ import { LRUCache } from "lru-cache";
 import { noMesh } from "../../adapters/no-mesh.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { type Guide, maxGuides } from "../../nara/base/mesh-transport.ts";
-import { accept, type Outcome } from "../../nara/base/outcome.ts";
+import { accept } from "../../nara/base/outcome.ts";
 import type { Cancel, Ports } from "../../nara/base/ports.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { heyThereTopic } from "../../nara/events/presence.ts";
@@ -12,7 +12,6 @@ import type { MemoryProfile } from "../../nara/identity/host.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { isQuiet } from "../../nara/identity/manners.ts";
 import type { Ledger } from "../../nara/ledger/ledger-types.ts";
-import type { Acquaintance } from "../../nara/trust/acquaintances.ts";
 import type { Keyring } from "../../nara/trust/keyring.ts";
 import type { WebApi } from "../../nara/web-api/web-api.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
@@ -29,37 +28,18 @@ import type { GuardedResident } from "./heap-guard.ts";
 import { createMemories } from "./memories.ts";
 import { minuteOfDay } from "./node-host.ts";
 import { type Resident, type Residents, startResidents } from "./residents.ts";
-import { type ChosenResidents, soulsOfVillage } from "./souls.ts";
+import { soulsOfVillage } from "./souls.ts";
 import { createTroupe, createWelcome, startDailyLife } from "./troupe.ts";
-
-export interface OwnResidents {
-  /** Those of the first village. */
-  readonly keys: readonly Guide[];
-  /** The residents of a village, also if they run at another server. */
-  guidesOf(village: number): Promise<readonly Guide[]>;
-  /** What a Go nara gets when it subscribes to this topic. */
-  recentMessagesOn(topic: string): readonly string[];
-  /** In the order of `keys`. Each resolves when its resident has joined, if the web APIs are on. */
-  webApis(): readonly Promise<WebApi>[];
-  /** They join one after the other. */
-  start(village: number, plaza: ServerPlaza): Promise<VillageResidents>;
-  /** Of all villages. */
-  running(): readonly GuardedResident[];
-  /** Writes the memories of the first village into the file that the options name, and logs the result. */
-  dump(): Promise<void>;
-}
 
 export interface OwnResidentsParts extends ServerContext {
   readonly options: Options;
   readonly store: Store;
   /** Those of the first village. */
-  readonly souls: ChosenResidents;
-  /** Of the first village, from the files of an earlier version. */
-  readonly earlierSummaries: readonly Acquaintance[];
+  readonly identities: readonly Identity[];
   readonly homes: Pick<Homes, "keep">;
   readonly embeddedNaras: Pick<EmbeddedNaras, "answerFor">;
   /** Undefined: the server has no mesh. */
-  relay(): Relay | undefined;
+  readonly relay: Relay | undefined;
   create(identity: Identity, ports: Ports, memory: MemoryProfile): Resident;
 }
 
@@ -68,32 +48,33 @@ const firstWriteMs = 20_000;
 /** A crash loses later changes. */
 const writeEveryMs = 60_000;
 
+export const guideOf = (crypto: ServerContext["crypto"], { name, soul }: Identity): Guide => ({
+  name,
+  publicKey: encodeBase64(crypto.keyPair(soul.seed).publicKey),
+});
+
 /** Refuses if the options name files that cannot be used. */
-export async function prepareResidents(parts: OwnResidentsParts): Promise<Outcome<OwnResidents>> {
-  const { clock, crypto, log, options, souls } = parts;
-  const expected = souls.identities.length;
-  const memories = createMemories({ options, log, expected, soulsFile: souls.file });
+export async function prepareResidents(parts: OwnResidentsParts) {
+  const { clock, crypto, log, options, relay } = parts;
+  const expected = parts.identities.length;
+  const memories = createMemories({ options, log, expected, soulsFile: options.soulsFile });
   const usable = await memories.checkFiles();
   if (!usable.ok) return usable;
-  const keyOf = ({ name, soul }: Identity): Guide => ({
-    name,
-    publicKey: encodeBase64(crypto.keyPair(soul.seed).publicKey),
-  });
   const withKeys = (identities: readonly Identity[]) => ({
     identities,
-    keys: identities.map(keyOf),
+    keys: identities.map((identity) => guideOf(crypto, identity)),
   });
-  const ofFirst = withKeys(souls.identities);
+  const ofFirst = withKeys(parts.identities);
 
   const claimName = async (resident: Identity): Promise<boolean> =>
-    (await parts.relay()?.names.claim(keyOf(resident))) !== "another's";
+    (await relay?.names.claim(guideOf(crypto, resident))) !== "another's";
   const count = Math.min(expected, limits.village.residents);
   /** Every visitor needs them, so they are not read each time. */
   const lately = new LRUCache<number, Promise<typeof ofFirst>>({
     max: limits.server.remembered,
     ttl: limits.plaza.emptyMs,
     ttlAutopurge: true,
-    memoMethod: (village) => soulsOfVillage({ ...parts, claimName }, village, count).then(withKeys),
+    memoMethod: (village) => soulsOfVillage(parts, village, count, { claimName }).then(withKeys),
   });
   const soulsOf = async (village: number) =>
     village === firstVillage ? ofFirst : lately.memo(village);
@@ -103,7 +84,8 @@ export async function prepareResidents(parts: OwnResidentsParts): Promise<Outcom
   /** Undefined until the first village has run here. They stay after their stop, for the dump. */
   let inFirst: Residents["joined"] | undefined;
 
-  const start: OwnResidents["start"] = async (village, plaza) => {
+  /** The residents join one after the other. */
+  const start = async (village: number, plaza: ServerPlaza): Promise<VillageResidents> => {
     const isFirst = village === firstVillage;
     const { identities, keys } = await soulsOf(village);
     for (const { name } of keys) void parts.homes.keep(name, village);
@@ -113,7 +95,10 @@ export async function prepareResidents(parts: OwnResidentsParts): Promise<Outcom
       maxEvents: Math.min(memory.maxEvents, mostEvents),
     });
     const { joined, ...residents } = runVillage(parts, {
-      ...{ village, plaza, identities, keys, keyOf },
+      village,
+      plaza,
+      identities,
+      keys,
       memory: capped(options.memoryMode),
       onJoined(resident) {
         if (!isFirst) return;
@@ -140,12 +125,16 @@ export async function prepareResidents(parts: OwnResidentsParts): Promise<Outcom
     });
 
   return accept({
-    keys: ofFirst.keys,
-    guidesOf: async (village) => (await soulsOf(village)).keys,
+    /** The residents of a village, also if they run at another server. */
+    guidesOf: async (village: number) => (await soulsOf(village)).keys,
     start,
+    /** Those of all villages. */
     running: () => [...running.values()].flatMap((joined) => joined()),
-    recentMessagesOn: (topic) => recentHeyTheres(topic, inFirst?.() ?? [], clock.nowNs()),
-    webApis: () => souls.identities.map(webApiOf),
+    /** What a Go nara gets when it subscribes to this topic. */
+    recentMessagesOn: (topic: string) => recentHeyTheres(topic, inFirst?.() ?? [], clock.nowNs()),
+    /** Those of the first village. Each resolves when its resident has joined, if the web APIs are on. */
+    webApis: () => parts.identities.map(webApiOf),
+    /** Writes the memories of the first village into the file of `--dump`, and logs the result. */
     dump: async () => inFirst && memories.write(inFirst()),
   });
 }
@@ -156,14 +145,12 @@ interface VillageRun {
   readonly identities: readonly Identity[];
   readonly keys: readonly Guide[];
   readonly memory: MemoryProfile;
-  keyOf(resident: Identity): Guide;
   onJoined(resident: Resident): void;
 }
 
 function runVillage(parts: OwnResidentsParts, run: VillageRun): Residents {
-  const { clock, random, options } = parts;
+  const { clock, crypto, random, options, relay } = parts;
   const { village, plaza, keys } = run;
-  const relay = parts.relay();
   const hasOwnPlaza = options.plaza.length === 0;
   /** Only a tunnel proves a name. In a cluster, the nara may use the plaza of another server. */
   const usesServer = (name: string): boolean =>
@@ -180,10 +167,9 @@ function runVillage(parts: OwnResidentsParts, run: VillageRun): Residents {
   });
   const welcome = createWelcome(troupe);
   const looks = parts.embeddedNaras.answerFor(village);
-  const earlierSummaries = village === firstVillage ? parts.earlierSummaries : [];
   const isInCluster = options.nats.length > 0;
   const backup = options.backup
-    ? openBackup({ ...parts, village, residents: keys, earlierSummaries, isInCluster })
+    ? openBackup({ ...parts, village, residents: keys, isInCluster })
     : undefined;
   const afterChau: Cancel[] = [looks.stop];
   const residents: Residents = startResidents({
@@ -195,11 +181,14 @@ function runVillage(parts: OwnResidentsParts, run: VillageRun): Residents {
     create: (identity, ports) => parts.create(identity, ports, run.memory),
     prepare: async (resident) => backup?.restore(resident),
     meshOf(identity) {
-      const mesh = relay?.connectResident({ ...run.keyOf(identity), village });
+      const mesh = relay?.connectResident(
+        { ...guideOf(crypto, identity), village },
+        async () => keys,
+      );
       if (mesh !== undefined) afterChau.push(mesh.leave);
       return mesh ?? noMesh;
     },
-    onJoined(_name, resident) {
+    onJoined(resident) {
       looks.add(resident);
       welcome.add(resident);
       run.onJoined(resident);

@@ -55,11 +55,10 @@ export interface ResidentsParts {
   /** Called before a resident joins, which waits for the result. */
   prepare?(resident: Resident): Promise<void>;
   /** Called when a resident has joined. */
-  onJoined?(name: string, resident: Resident): void;
+  onJoined?(resident: Resident): void;
 }
 
 export interface Residents {
-  readonly names: readonly string[];
   /** The residents that have joined. */
   joined(): readonly Resident[];
   /** Never resolves if they are stopped before. */
@@ -91,7 +90,7 @@ export function startResidents(parts: ResidentsParts): Residents {
     if (isStopping) return;
     joined.push(resident);
     resident.start();
-    parts.onJoined?.(identity.name, resident);
+    parts.onJoined?.(resident);
   };
   const scheduled: Cancel[] = [];
   const joinLater = (identity: Identity, index: number): Promise<void> =>
@@ -99,7 +98,6 @@ export function startResidents(parts: ResidentsParts): Residents {
       scheduled.push(clock.after(index * staggerMs, () => resolve(join(identity))));
     });
   return {
-    names: identities.map(({ name }) => name),
     joined: () => joined,
     allJoined: Promise.all(identities.map(joinLater)),
     stop: async (isReplaced) => {

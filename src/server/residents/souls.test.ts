@@ -1,25 +1,15 @@
 import { spawnSync } from "node:child_process";
-import {
-  chmodSync,
-  existsSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
+import { chmodSync, existsSync, mkdtempSync, rmSync, statSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { createSystemClock } from "../../adapters/clock.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
 import type { LogLine, Random } from "../../nara/base/ports.ts";
-import {
-  type ChosenResidents,
-  chooseResidents,
-  mintResidents,
-  type ResidentSoulsParts,
-} from "./souls.ts";
+import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import type { Options } from "../options/options.ts";
+import { createMemoryStore } from "../store/local-store.ts";
+import { chooseResidents, mintResidents } from "./souls.ts";
 
 /** Returns different bytes at each call, but the same in each run of the test. */
 function countingRandom(): Random {
@@ -66,28 +56,22 @@ function newFolder(): string {
   return folder;
 }
 
-interface StartedResidents extends ChosenResidents {
-  readonly names: readonly string[];
-  readonly warnings: readonly string[];
-}
+const newStore = () => createMemoryStore(createVirtualClock());
 
-async function choose(
-  options: ResidentSoulsParts["options"],
-  defaultFile?: string,
-): Promise<StartedResidents> {
-  const lines: LogLine[] = [];
-  const random = createSystemRandom();
-  const log = (line: LogLine) => void lines.push(line);
-  const chosen = await chooseResidents({ options, defaultFile, random, log });
+async function choose(options: Pick<Options, "souls" | "residents">, store = newStore()) {
+  const warnings: string[] = [];
+  const log = ({ text }: LogLine) => void warnings.push(text);
+  const deps = { store, random: createSystemRandom(), clock: createSystemClock(), log };
+  const chosen = await chooseResidents(deps, { ...options, nats: [] });
   if (!chosen.ok) throw new Error(chosen.refusal);
-  onTestFinished(chosen.value.release);
-  await chosen.value.storeNewSouls();
-  const names = chosen.value.identities.map(({ name }) => name);
-  const warnings = lines.filter(({ level }) => level !== "info").map(({ text }) => text);
-  return { ...chosen.value, names, warnings };
+  const { identities, save, release = () => {} } = chosen.value;
+  onTestFinished(release);
+  await save?.();
+  return { names: identities.map(({ name }) => name), warnings, release };
 }
 
-const byDefault = { souls: undefined, residents: 7 };
+const fromFile = (souls: string) => ({ souls, residents: undefined });
+const fromStore = (residents: number) => ({ souls: undefined, residents });
 
 test("a second server gets new souls also if the operator has named the file", async () => {
   const named = { souls: join(newFolder(), "souls"), residents: undefined };
@@ -102,7 +86,7 @@ test("a second server gets new souls also if the operator has named the file", a
 test("a link to a file with souls has the same lock", async () => {
   const folder = newFolder();
   const [file, link] = [join(folder, "souls"), join(folder, "link")];
-  const first = await choose(byDefault, file);
+  const first = await choose(fromFile(file));
   symlinkSync(file, link);
   expect((await choose({ souls: link, residents: undefined })).names).not.toEqual(first.names);
 });
@@ -117,104 +101,81 @@ test("a file in a folder with a long path is locked too", async () => {
 
 test("the operator is warned if other users can read the souls", async () => {
   const file = join(newFolder(), "souls");
-  (await choose(byDefault, file)).release();
+  (await choose(fromFile(file))).release();
   chmodSync(file, 0o644);
-  expect((await choose(byDefault, file)).warnings).toEqual([
+  expect((await choose(fromFile(file))).warnings).toEqual([
     `other users can read the souls in ${file}. Protect them with: chmod 600 ${file}`,
   ]);
 });
 
-test("after a restart the server has the same residents, and only its owner can read their souls", async () => {
-  const file = join(newFolder(), "state", "souls");
-  const first = await choose(byDefault, file);
-  expect(first.warnings).toEqual([]);
-  expect(new Set(first.names).size).toBe(7);
+test("the store has the same residents after a restart, and new souls are added to it", async () => {
+  const store = newStore();
+  const two = await choose(fromStore(2), store);
+  const five = await choose(fromStore(5), store);
+  expect([five.names.slice(0, 2), five.warnings]).toEqual([two.names, []]);
+  expect((await choose(fromStore(3), store)).names).toEqual(five.names.slice(0, 3));
+  expect((await choose(fromStore(5), store)).names).toEqual(five.names);
+});
+
+test("a new souls file gets the stored souls, only for its owner, and brings them into another store", async () => {
+  const [source, target, file] = [newStore(), newStore(), join(newFolder(), "state", "souls")];
+  const { names } = await choose(fromStore(2), source);
+  (await choose(fromFile(file), source)).release();
   expect(statSync(file).mode & 0o777).toBe(0o600);
   expect(statSync(dirname(file)).mode & 0o777).toBe(0o700);
-  first.release();
-  const again = await choose(byDefault, file);
-  expect(again.names).toEqual(first.names);
-  expect(again.identities.map(({ id }) => id)).toEqual(first.identities.map(({ id }) => id));
+  await choose(fromStore(3), target);
+  expect((await choose(fromFile(file), target)).names).toEqual(names);
+  expect((await choose(fromStore(2), target)).names).toEqual(names);
 });
 
-test("more residents get new souls, which are added to the file", async () => {
-  const file = join(newFolder(), "souls");
-  const two = await choose({ souls: undefined, residents: 2 }, file);
-  two.release();
-  const five = await choose({ souls: undefined, residents: 5 }, file);
-  expect(five.names.slice(0, 2)).toEqual(two.names);
-  five.release();
-  const three = await choose({ souls: undefined, residents: 3 }, file);
-  expect(three.names).toEqual(five.names.slice(0, 3));
-  three.release();
-  expect((await choose({ souls: file, residents: undefined })).names).toEqual(five.names);
-});
-
-test("while another server uses the default file, the residents have new souls", async () => {
-  const file = join(newFolder(), "souls");
-  const first = await choose(byDefault, file);
-  const second = await choose(byDefault, file);
-  expect(second.names).not.toEqual(first.names);
-  expect(second.warnings).toEqual([
-    `another server uses ${file}, so the residents of this one have new souls`,
-  ]);
+test("stored souls that cannot be read for a moment are not replaced", async () => {
+  const store = newStore();
+  const { names } = await choose(fromStore(2), store);
+  const table: typeof store.table = (spec) => ({
+    ...store.table(spec),
+    get: async () => undefined,
+  });
+  expect((await choose(fromStore(2), { ...store, table })).warnings).toHaveLength(1);
+  expect((await choose(fromStore(2), store)).names).toEqual(names);
 });
 
 test("the lock of a server that crashed is ignored", async () => {
   const file = join(newFolder(), "souls");
-  const first = await choose(byDefault, file);
+  const first = await choose(fromFile(file));
   first.release();
   const lockThenCrash = `
     require("node:net").createServer().listen(process.argv[1], () => process.kill(process.pid, "SIGKILL"))`;
   spawnSync(process.execPath, ["-e", lockThenCrash, `${file}.lock`]);
   expect(existsSync(`${file}.lock`)).toBe(true);
-  const second = await choose(byDefault, file);
+  const second = await choose(fromFile(file));
   expect(second.names).toEqual(first.names);
   expect(second.warnings).toEqual([]);
 });
 
 test("a line says so if the name of the file is too long for a lock", async () => {
   const file = join(newFolder(), "s".repeat(100));
-  await choose(byDefault, file);
-  expect((await choose(byDefault, file)).warnings).toEqual([
+  await choose(fromFile(file));
+  expect((await choose(fromFile(file))).warnings).toEqual([
     `${file} cannot be locked. Make sure that no other server uses it`,
   ]);
-});
-
-test("if the default file cannot be used, one line says so, and the residents have new souls", async () => {
-  const folder = newFolder();
-  writeFileSync(join(folder, "a-file"), "");
-  const inFile = join(folder, "a-file", "souls");
-  const unwritable = await choose(byDefault, inFile);
-  expect(unwritable.names).toHaveLength(7);
-  expect(unwritable.warnings).toEqual([
-    `souls file ${inFile} cannot be read (not a directory), so the residents have new souls`,
-  ]);
-
-  const broken = join(folder, "souls");
-  writeFileSync(broken, "alice not-a-soul");
-  const { names, warnings } = await choose(byDefault, broken);
-  expect(names).toHaveLength(7);
-  expect(warnings).toEqual([
-    `souls file ${broken}, line 1: not a soul (not base58), so the residents have new souls`,
-  ]);
-  expect(readFileSync(broken, "utf8")).toBe("alice not-a-soul");
 });
 
 test("a souls file that the operator names is created if it does not exist", async () => {
   const file = join(newFolder(), "souls.txt");
   const first = await choose({ souls: file, residents: undefined });
   expect(first.names).toHaveLength(7);
-  expect(first.warnings).toEqual([`${file} did not exist. It was created with new souls`]);
+  expect(first.warnings).toEqual([
+    `${file} did not exist. It was created with the souls of the residents`,
+  ]);
   first.release();
   const second = await choose({ souls: file, residents: undefined });
   expect(second.names).toEqual(first.names);
   expect(second.warnings).toEqual([]);
 });
 
-test("souls are not stored if the operator does not want it, or if there are no residents", async () => {
-  const file = join(newFolder(), "souls");
-  expect((await choose({ souls: false, residents: 2 }, file)).names).toHaveLength(2);
-  expect((await choose({ souls: undefined, residents: 0 }, file)).names).toEqual([]);
-  expect(existsSync(file)).toBe(false);
+test("with --souls off, the stored souls are neither used nor replaced", async () => {
+  const store = newStore();
+  const { names } = await choose(fromStore(2), store);
+  expect((await choose({ souls: false, residents: 2 }, store)).names).not.toEqual(names);
+  expect((await choose(fromStore(2), store)).names).toEqual(names);
 });

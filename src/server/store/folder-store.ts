@@ -49,7 +49,7 @@ export async function openStore(
   if (dataFolder === undefined) return accept(createMemoryStore(deps.clock));
   const unusable = (why: string): Outcome<Store> => {
     if (isNamed) return refuse(`${why}: choose another folder with --data-dir`);
-    const text = `${why}, so names and looks last until the end`;
+    const text = `${why}, so souls, names and looks last until the end`;
     deps.log({ level: "warn", service: "store", text });
     return accept(createMemoryStore(deps.clock));
   };
