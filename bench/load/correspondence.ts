@@ -6,13 +6,13 @@ import { randomBytes } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
 import type { Outcome } from "../../src/nara/base/outcome.ts";
 import type { CommandsOf } from "../../src/nara/runtime/service-api.ts";
-import type { FriendsService } from "../../src/nara/services/friends/friends.ts";
+import type { friendsService } from "../../src/nara/services/friends/friends.ts";
 import type { SyncState } from "../../src/nara/services/user-data/sync.ts";
 import type { LoadOptions } from "./options.ts";
 
 export interface LoadUser {
   readonly publicKey: string;
-  readonly commands: CommandsOf<FriendsService>;
+  readonly commands: CommandsOf<typeof friendsService>;
   syncState(): SyncState;
 }
 

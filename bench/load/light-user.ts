@@ -2,17 +2,20 @@
  * The user data, sync, mail and notifications of a light client. These are the real services, so the
  * server gets the same API requests as from a page. Only the runtime around them is left out.
  */
+
+import { noMesh } from "../../src/adapters/no-mesh.ts";
 import type { Crypto } from "../../src/nara/base/ports.ts";
 import { noServer } from "../../src/nara/base/server-api.ts";
 import { alwaysEnglish as texts } from "../../src/nara/base/texts.ts";
-import { createTextCipher, createVault } from "../../src/nara/identity/seal.ts";
+import { createVault } from "../../src/nara/identity/seal.ts";
 import { createAirmail } from "../../src/nara/runtime/airmail.ts";
 import { createLogger } from "../../src/nara/runtime/log.ts";
 import type { ServiceContext } from "../../src/nara/runtime/service.ts";
 import { asMethods, checkedCommands } from "../../src/nara/runtime/service-api.ts";
-import { createFriends } from "../../src/nara/services/friends/friends.ts";
-import { createNotifications } from "../../src/nara/services/notifications.ts";
-import { createSync } from "../../src/nara/services/user-data/sync.ts";
+import { createSettings } from "../../src/nara/runtime/settings.ts";
+import { friendsService } from "../../src/nara/services/friends/friends.ts";
+import { notificationsService } from "../../src/nara/services/notifications.ts";
+import { syncService } from "../../src/nara/services/user-data/sync.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { createUserData } from "../../src/nara/user-data/user-data.ts";
 import type { LoadUser } from "./correspondence.ts";
@@ -27,6 +30,7 @@ export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<L
   const members = {
     me,
     personality,
+    settings: createSettings({}, me, noMesh),
     clock,
     random,
     server,
@@ -44,24 +48,22 @@ export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<L
   // The services use the ledger only to tell whether a friend is in this village.
   const context = {
     ...members,
+    identity: { soul },
     keyring: { keyOf: (name: string) => neighbour(name)?.publicKey },
     lives: { lifeOf: () => ({ online: "ONLINE" }) },
   } as unknown as ServiceContext;
 
-  const sync = createSync(createTextCipher(soul.seed, "nara:sync:v1", random));
-  const friends = createFriends({
+  const presence = { own: { aura: () => ({ primary: "#336699", secondary: "#996633" }) } };
+  const sync = syncService.setup(context, {} as never);
+  const running = [
     sync,
-    hidesStrangers: () => false,
-    isReadOnly: () => false,
-    looks: () => ({ nickname: "", aura: { primary: "#336699", secondary: "#996633" } }),
-  });
-  const running = [sync, friends, createNotifications()].map((service) =>
-    service.setup(context, {} as never),
-  );
+    friendsService.setup(context, { presence, sync } as never),
+    notificationsService.setup(context, {} as never),
+  ];
   for (const service of running) await service.start?.();
   return {
     publicKey,
     commands: asMethods(checkedCommands(running, texts, () => false)) as LoadUser["commands"],
-    syncState: () => sync.running.views.sync().state,
+    syncState: () => sync.views.sync().state,
   };
 }

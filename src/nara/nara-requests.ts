@@ -12,6 +12,7 @@ import type { Neighbour } from "./neighbours/neighbour.ts";
 import type { Runtime } from "./runtime/runtime.ts";
 import type { NaraSettings } from "./runtime/settings.ts";
 import { coordinatesService } from "./services/coordinates.ts";
+import { gossipService } from "./services/gossip/gossip.ts";
 import { presenceService } from "./services/presence/presence.ts";
 import { listAcquaintances } from "./trust/acquaintances.ts";
 import type { WebApi } from "./web-api/web-api.ts";
@@ -52,7 +53,8 @@ export interface NaraRequests {
 
 export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
   const { ports, keyPair, runtime, services, settings, lookUpKey } = parts;
-  const { postcards, gossip } = services;
+  const { postcards } = services;
+  const gossip = runtime.apiOf(gossipService);
   const presence = runtime.apiOf(presenceService);
   const coordinates = runtime.apiOf(coordinatesService);
   const { mesh, keyring, ledger, projections, intake } = runtime;

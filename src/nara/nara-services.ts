@@ -1,31 +1,24 @@
 /** Creates the services of a nara, and connects them with each other. */
 import type { KeyPair, Ports } from "./base/ports.ts";
-import { encodeBase64 } from "./codec/base64.ts";
 import type { MemoryProfile } from "./identity/host.ts";
 import type { Identity } from "./identity/identity.ts";
-import { createTextCipher } from "./identity/seal.ts";
 import type { Service } from "./runtime/service.ts";
 import type { NaraSettings } from "./runtime/settings.ts";
 import { type Checkpoints, createCheckpoints } from "./services/checkpoints/checkpoints.ts";
 import { coordinatesService } from "./services/coordinates.ts";
-import { createDreams } from "./services/dreams/dreams.ts";
-import { createFriends } from "./services/friends/friends.ts";
-import { createDirectMessages, type DirectMessages } from "./services/gossip/direct.ts";
-import { createGossip, type Gossip } from "./services/gossip/gossip.ts";
+import { directService } from "./services/gossip/direct.ts";
+import { gossipService } from "./services/gossip/gossip.ts";
 import { createGuides, type Guides } from "./services/history/guides.ts";
 import { createRecovery, type Recovery } from "./services/history/history.ts";
 import { createPlazaExchange } from "./services/history/plaza-exchange.ts";
-import { createOneDevice } from "./services/one-device.ts";
+import { oneDeviceService } from "./services/one-device.ts";
 import { createOwnClout, type OwnClout } from "./services/own-clout/own-clout.ts";
 import { createPostcards, type Postcards } from "./services/postcards/postcards.ts";
 import { type Presence, presenceService } from "./services/presence/presence.ts";
 import { listServices } from "./services/service-list.ts";
-import { createSocial, type Social } from "./services/social/social.ts";
+import { socialService } from "./services/social/social.ts";
 import { createStash, type Stash } from "./services/stash/stash.ts";
 import { trendsService } from "./services/trends.ts";
-import { createPreferences } from "./services/user-data/preferences.ts";
-import { createRecoveryKeys } from "./services/user-data/recovery-keys.ts";
-import { createSync } from "./services/user-data/sync.ts";
 import type { ViewFeed } from "./view/view-feed.ts";
 
 export interface NaraServicesParts {
@@ -44,9 +37,6 @@ export interface NaraServices {
   readonly postcards: Postcards;
   readonly checkpoints: Checkpoints;
   readonly stash: Stash;
-  readonly gossip: Gossip;
-  readonly direct: DirectMessages;
-  readonly social: Social;
   readonly recovery: Recovery;
   readonly ownClout: OwnClout;
   /** To be called when all services are set up. */
@@ -57,7 +47,6 @@ export interface NaraServices {
 
 export function createNaraServices(parts: NaraServicesParts): NaraServices {
   const { identity, ports, keyPair, settings, feed, apiOf } = parts;
-  const { transport } = settings;
   const memory = (): MemoryProfile => settings.memory;
   const addBuzz = (by: number): void => presence.own.addBuzz(by);
   /** For services that do not declare their needs yet. */
@@ -93,7 +82,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     verify: ports.crypto.verify,
     place: () => apiOf(coordinatesService).place(),
     addBuzz,
-    sendAnswer: (writer, stamp) => social.waveOrStamp(writer, `stamp ${stamp}`),
+    sendAnswer: (writer, stamp) => apiOf(socialService).waveOrStamp(writer, `stamp ${stamp}`),
   });
   const checkpoints = createCheckpoints({
     schedule: settings.checkpointSchedule,
@@ -107,47 +96,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     neighbours: presence,
     onChange: feed.stashChanged,
   });
-  const gossip = createGossip({
-    neighbours: presence,
-    memory,
-    // In read-only mode, a nara sends no zines, as in the mode "mqtt".
-    mode: () => (settings.manners.readOnly ? "mqtt" : transport.mode()),
-    onModeChange: transport.onChange,
-    chattiness: () => presence.own.chattiness(),
-    signOfLife: presence.signOfLife,
-    certainPresenceOf: presence.certainPresenceOf,
-    recentReports: presence.recentReports,
-    hasJustReturned: presence.hasJustReturned,
-    onChange: feed.meshChanged,
-  });
-  const direct = createDirectMessages({ mode: transport.mode });
-  const social = createSocial({
-    teaser: identity,
-    neighbour: presence.neighbour,
-    neighbours: presence.neighbours,
-    isInMyBarrio: (neighbour) =>
-      presence.own.barrioOf(neighbour).name === presence.own.barrio().name,
-    mayTeaseNow: () => settings.manners.teasesOthers && apiOf(presenceService).maySocialise(),
-    deliver: direct.deliver,
-    addBuzz,
-    onOwnerTeased: feed.neighbourChanged,
-  });
-  const sync = createSync(createTextCipher(identity.soul.seed, "nara:sync:v1", ports.random));
-  const preferences = createPreferences({
-    current: () => settings.manners,
-    apply: (manners) => apiOf(presenceService).setManners(manners),
-  });
-  const friends = createFriends({
-    sync,
-    isReadOnly: () => settings.manners.readOnly,
-    hidesStrangers: settings.hidesStrangers,
-    looks: () => ({ nickname: settings.manners.nickname, aura: presence.own.aura() }),
-  });
   const plazaExchange = createPlazaExchange(identity.name);
-  const oneDevice = createOneDevice(
-    { name: identity.name, publicKey: encodeBase64(keyPair.publicKey) },
-    settings.onReplaced,
-  );
   const recovery = createRecovery({
     neighbours: neighboursToCall,
     memory,
@@ -167,7 +116,8 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
       const presence = apiOf(presenceService);
       presence.contributeToStatus({ stash: stash.figures });
       presence.retain(stash.keepsNoteOf);
-      presence.onSighting(({ before, after }) => social.sawAlive(before, after));
+      apiOf(gossipService).onCountsChange(feed.meshChanged);
+      apiOf(socialService).onOwnerTeased(feed.neighbourChanged);
       presence.onUnanswered((name) => void recovery.askWhetherLeft(name));
       presence.onMissedMessages((sinceNs) => {
         guides.askAgain();
@@ -179,17 +129,14 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     postcards,
     checkpoints,
     stash,
-    gossip,
-    direct,
-    social,
     recovery,
     ownClout,
     // Presence is the last one, so that `stop` sends its chau before it waits for anything.
     inOrder: [
-      oneDevice,
+      oneDeviceService,
       guides.service,
-      gossip.service,
-      direct.service,
+      gossipService,
+      directService,
       trendsService,
       recovery.service,
       plazaExchange.service,
@@ -197,15 +144,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
       coordinatesService,
       stash.service,
       checkpoints.service,
-      ...listServices({
-        recoveryKeys: createRecoveryKeys(identity),
-        sync,
-        preferences,
-        social,
-        postcards,
-        friends,
-        dreams: createDreams({ sync, aura: () => presence.own.aura() }),
-      }),
+      ...listServices({ postcards }),
       ...parts.extraServices,
       presenceService,
     ],

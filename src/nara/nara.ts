@@ -26,9 +26,11 @@ import { asMethods, joinTables } from "./runtime/service-api.ts";
 import { createSettings, type EarlierLife, type SettingsOptions } from "./runtime/settings.ts";
 import type { Checkpoints } from "./services/checkpoints/checkpoints.ts";
 import { coordinatesService } from "./services/coordinates.ts";
+import { gossipService } from "./services/gossip/gossip.ts";
 import type { OwnClout } from "./services/own-clout/own-clout.ts";
 import { presenceService } from "./services/presence/presence.ts";
 import type { ServiceCommands } from "./services/service-list.ts";
+import { socialService } from "./services/social/social.ts";
 import type { Stash } from "./services/stash/stash.ts";
 import type { MemoryOwner } from "./sync/dump.ts";
 import { meshView } from "./view/mesh-view.ts";
@@ -121,7 +123,7 @@ export function createNara(parts: NaraParts): Nara {
     texts,
     runtime,
     presence,
-    ownerMayTeaseAtMs: services.social.ownerMayTeaseAtMs,
+    ownerMayTeaseAtMs: runtime.apiOf(socialService).ownerMayTeaseAtMs,
     memory: () => recall.memory(settings.memory.mode),
     mesh: () =>
       meshView(
@@ -129,7 +131,7 @@ export function createNara(parts: NaraParts): Nara {
           mesh: runtime.mesh,
           transport,
           isWebApiOn: requests.webApi() !== undefined,
-          zines: services.gossip.counts(),
+          zines: runtime.apiOf(gossipService).counts(),
           recoveryProgress: services.recovery.recoveryProgress(),
           lastRecovery: services.recovery.lastRecovery(),
         },

@@ -1,9 +1,10 @@
 /** Reports a letter, a postcard or a profile to the operator of the nara's own server, which verifies the signature. */
+
 import * as v from "valibot";
 import { accept, refuse } from "../base/outcome.ts";
 import { tokenSchema } from "../base/schemas.ts";
 import { type ApiParams, apiMethods } from "../base/server-api.ts";
-import { type ServiceContext, service } from "../runtime/service.ts";
+import { builtInService, type ServiceContext } from "../runtime/service.ts";
 import { command } from "../runtime/service-api.ts";
 import { findFriend } from "./friends/contacts.ts";
 import { messageRecordId, messages } from "./friends/conversations.ts";
@@ -20,8 +21,9 @@ const selectionSchema = v.variant("type", [
 ]);
 export type ReportSelection = v.InferOutput<typeof selectionSchema>;
 
-export const createAbuseReports = () =>
-  service("abuse-reports", [], (nara) => {
+export const abuseReportsService = builtInService({
+  name: "abuse-reports",
+  setup(nara) {
     const report = async (
       reported: ReportParams["reported"],
       selection: ReportSelection,
@@ -43,7 +45,8 @@ export const createAbuseReports = () =>
         }),
       },
     };
-  });
+  },
+});
 
 function findItem(
   nara: ServiceContext,

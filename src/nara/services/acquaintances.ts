@@ -6,7 +6,7 @@
 
 import * as v from "valibot";
 import { type CharacterId, characterName, characters } from "../identity/looks.ts";
-import { service } from "../runtime/service.ts";
+import { builtInService } from "../runtime/service.ts";
 import { command } from "../runtime/service-api.ts";
 import { collection } from "../user-data/records.ts";
 import type { UserData } from "../user-data/user-data.ts";
@@ -57,8 +57,9 @@ const openedPresents = collection("presents", v.literal(true));
 export const countPresents = (userData: Pick<UserData, "ids">): number =>
   userData.ids(openedPresents).length;
 
-export const createAcquaintances = () =>
-  service("acquaintances", [], (nara) => {
+export const acquaintancesService = builtInService({
+  name: "acquaintances",
+  setup(nara) {
     const { userData } = nara;
     userData.watch(meetings, nara.viewChanged);
     userData.watch(openedPresents, nara.viewChanged);
@@ -99,7 +100,8 @@ export const createAcquaintances = () =>
         openPresent: command({ takes: [v.picklist(characters)], sends: false, run: openPresent }),
       },
     };
-  });
+  },
+});
 
 function viewCharacter(userData: UserData, id: CharacterId): CharacterView {
   const daysMet = userData.ids(meetings).filter((meeting) => meeting.startsWith(`${id} `)).length;

@@ -11,7 +11,7 @@ import { waitAtMost } from "../base/retry.ts";
 import { parseJsonAs } from "../base/schemas.ts";
 import { apiLimits, type PushDevice, pushDeviceSchema } from "../base/server-api.ts";
 import { createBackgroundTask } from "../runtime/background-task.ts";
-import { service } from "../runtime/service.ts";
+import { builtInService } from "../runtime/service.ts";
 import { command } from "../runtime/service-api.ts";
 import { preferences } from "./user-data/preferences.ts";
 
@@ -33,8 +33,9 @@ const quotaRetryMs = 3_600_000;
 /** How long a command waits for the server. The update then continues in the background. */
 const commandTimeoutMs = 3000;
 
-export const createNotifications = () =>
-  service("notifications", [], (nara) => {
+export const notificationsService = builtInService({
+  name: "notifications",
+  setup(nara) {
     const { userData, server } = nara;
     const storedDevice = () => parseJsonAs(pushDeviceSchema, userData.local.get(localName));
     const storedEndpoint = () => storedDevice()?.subscription.endpoint;
@@ -91,7 +92,6 @@ export const createNotifications = () =>
         void task.run();
         // The stored subscription has been loaded by now.
         nara.viewChanged();
-        return accept(undefined);
       },
       stop() {
         stopListening?.();
@@ -137,4 +137,5 @@ export const createNotifications = () =>
         }),
       },
     };
-  });
+  },
+});

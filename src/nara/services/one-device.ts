@@ -23,7 +23,7 @@ import {
   onlyInRuntimeMessages,
   type Self,
 } from "../runtime/behaviour.ts";
-import { type Service, service } from "../runtime/service.ts";
+import { builtInService } from "../runtime/service.ts";
 import { notRetained, once, signed, toPlaza, verified } from "../runtime/stages.ts";
 
 /** A message may be lost, so it is repeated. */
@@ -35,13 +35,11 @@ const repeatEveryMs = 120_000;
  */
 const toleranceMs = 2000;
 
-/** @param onReplaced another device has opened the soul later. Without it, this device never stops. */
-export function createOneDevice(
-  me: Pick<Self, "name" | "publicKey">,
-  onReplaced: (() => void) | undefined,
-): Service {
-  const message = openingMessage(me);
-  return service("one-device", [message], (nara) => {
+export const oneDeviceService = builtInService({
+  name: "one-device",
+  setup(nara) {
+    const message = nara.register(openingMessage(nara.me));
+    const { onReplaced } = nara.settings;
     if (onReplaced === undefined) return {};
     const { clock } = nara;
     const openedNs = clock.nowNs();
@@ -77,11 +75,10 @@ export function createOneDevice(
           () => repeatEveryMs,
           () => tell("", ""),
         );
-        return accept(undefined);
       },
     };
-  });
-}
+  },
+});
 
 const openingFields = {
   /** A unique id for each time that a device opens the soul. */

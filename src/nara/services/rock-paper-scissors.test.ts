@@ -11,12 +11,12 @@ import {
   challenge,
   chooseHand,
   commit,
-  createRockPaperScissors,
   gameNote,
   gamesPerMinute,
   maxOpenGames,
   result,
   reveal,
+  rockPaperScissorsService,
   type ShownHand,
   sealOf,
   unseal,
@@ -24,14 +24,16 @@ import {
 
 function scene({ mood = true, claimedId = "" } = {}) {
   const told: TimelineNote[] = [];
-  const service = createRockPaperScissors();
   const mock = createMockRuntime({
-    services: [service],
+    services: [rockPaperScissorsService],
     crypto: createNobleCrypto(),
     surroundings: { isQuiet: () => !mood, addNote: (note) => void told.push(note) },
     onContact: () => claimedId,
   });
-  const game = { ...mock.commandsOf(service), view: () => mock.viewOf(service).games };
+  const game = {
+    ...mock.commandsOf(rockPaperScissorsService),
+    view: () => mock.viewOf(rockPaperScissorsService).games,
+  };
   const said = () => mock.sent.map(({ text }) => JSON.parse(text));
   const last = (kind: string) => said().findLast((message) => message.kind === kind);
   /** Lets everything that is under way arrive. */

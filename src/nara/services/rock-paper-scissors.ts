@@ -17,7 +17,7 @@ import { createRateLimit } from "../base/token-bucket.ts";
 import { struct, text, type ValueOf } from "../codec/go-types.ts";
 import type { Personality } from "../identity/looks.ts";
 import { meshRequest } from "../runtime/message-patterns.ts";
-import { type Addressee, service, type TimelineNote } from "../runtime/service.ts";
+import { type Addressee, builtInService, type TimelineNote } from "../runtime/service.ts";
 import { command, shortText } from "../runtime/service-api.ts";
 
 /** The games of rock-paper-scissors in which the user chose the hand. */
@@ -66,8 +66,10 @@ type OpenGame = {
   readonly theirSeal: string;
 };
 
-export const createRockPaperScissors = () =>
-  service("rock-paper-scissors", [challenge, reveal], (nara) => {
+export const rockPaperScissorsService = builtInService({
+  name: "rock-paper-scissors",
+  messages: [challenge, reveal],
+  setup(nara) {
     const { me, clock, random } = nara;
     const score = { won: 0, lost: 0, drawn: 0 };
     /** Names of challenged naras. They are not in `openGames`, so they cannot request the hand. */
@@ -143,7 +145,8 @@ export const createRockPaperScissors = () =>
         play: command({ takes: [shortText, v.picklist(hands)], sends: true, run: play }),
       },
     };
-  });
+  },
+});
 
 /**
  * SHA-256, hex. Without the nonce, an opponent could try all three hands. Without the player's id,

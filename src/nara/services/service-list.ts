@@ -4,47 +4,38 @@
  */
 
 import type { CommandsOf, ViewsOf } from "../runtime/service-api.ts";
-import { createAbuseReports } from "./abuse-reports.ts";
-import { createAcquaintances } from "./acquaintances.ts";
-import type { DreamsService } from "./dreams/dreams.ts";
-import type { FriendsService } from "./friends/friends.ts";
-import { createNotifications } from "./notifications.ts";
+import { abuseReportsService } from "./abuse-reports.ts";
+import { acquaintancesService } from "./acquaintances.ts";
+import { dreamsService } from "./dreams/dreams.ts";
+import { friendsService } from "./friends/friends.ts";
+import { notificationsService } from "./notifications.ts";
 import type { Postcards } from "./postcards/postcards.ts";
-import { createRockPaperScissors } from "./rock-paper-scissors.ts";
-import type { Social } from "./social/social.ts";
-import { createAlbum } from "./user-data/album.ts";
-import { createBackup } from "./user-data/backup.ts";
-import { createPlant } from "./user-data/plant.ts";
-import type { PreferencesService } from "./user-data/preferences.ts";
-import type { RecoveryKeysService } from "./user-data/recovery-keys.ts";
-import type { SyncService } from "./user-data/sync.ts";
+import { rockPaperScissorsService } from "./rock-paper-scissors.ts";
+import { socialService } from "./social/social.ts";
+import { albumService } from "./user-data/album.ts";
+import { backupService } from "./user-data/backup.ts";
+import { plantService } from "./user-data/plant.ts";
+import { preferencesService } from "./user-data/preferences.ts";
+import { recoveryKeysService } from "./user-data/recovery-keys.ts";
+import { syncService } from "./user-data/sync.ts";
 
 /** @param connected services that need other services. nara-services.ts creates them */
-export const listServices = (connected: {
-  sync: SyncService;
-  preferences: PreferencesService;
-  recoveryKeys: RecoveryKeysService;
-  social: Social;
-  postcards: Postcards;
-  friends: FriendsService;
-  dreams: DreamsService;
-}) =>
+export const listServices = (connected: { postcards: Postcards }) =>
   [
-    connected.sync,
-    connected.preferences,
-    connected.recoveryKeys,
-    connected.social.service,
+    syncService,
+    preferencesService,
+    recoveryKeysService,
+    socialService,
     connected.postcards.service,
-    connected.friends,
-    connected.dreams,
-    // These need only their context.
-    createAlbum(),
-    createPlant(),
-    createAcquaintances(),
-    createBackup(),
-    createAbuseReports(),
-    createNotifications(),
-    createRockPaperScissors(),
+    friendsService,
+    dreamsService,
+    albumService,
+    plantService,
+    acquaintancesService,
+    backupService,
+    abuseReportsService,
+    notificationsService,
+    rockPaperScissorsService,
   ] as const;
 
 type ListedService = ReturnType<typeof listServices>[number];

@@ -10,18 +10,19 @@ import type { Cancel } from "../../base/ports.ts";
 import { waitAtMost } from "../../base/retry.ts";
 import { parseJsonAs } from "../../base/schemas.ts";
 import { sha256Hex } from "../../codec/sha256.ts";
-import { type Aura, characterName, findCharacter } from "../../identity/looks.ts";
+import { characterName, findCharacter } from "../../identity/looks.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
-import { type ServiceContext, service } from "../../runtime/service.ts";
+import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";
 import type { UserData } from "../../user-data/user-data.ts";
 import { countPresents } from "../acquaintances.ts";
 import { isBlocked, listFriends } from "../friends/contacts.ts";
 import { messages } from "../friends/conversations.ts";
+import { presenceService } from "../presence/presence.ts";
 import { souvenirs } from "../user-data/album.ts";
 import { plantDays } from "../user-data/plant.ts";
-import type { SyncService } from "../user-data/sync.ts";
+import { syncService } from "../user-data/sync.ts";
 import {
   type Companion,
   companionSchema,
@@ -43,11 +44,6 @@ export interface DreamsView {
     | { readonly state: "dream"; readonly dream: Dream; readonly isNewPlace: boolean };
 }
 
-export interface DreamsDeps {
-  readonly sync: SyncService;
-  aura(): Aura;
-}
-
 /** Immutable. The id is a hash of the dream, so both survive if two offline devices dream on the same day. */
 const dreams = collection("dreams", dreamSchema);
 /** The single record `day`: when the user last dismissed a dream. */
@@ -60,8 +56,10 @@ const pullTimeoutMs = 3000;
 
 const daySchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
-export const createDreams = ({ sync, aura }: DreamsDeps) =>
-  service("dreams", [], (nara) => {
+export const dreamsService = builtInService({
+  name: "dreams",
+  needs: { presence: presenceService, sync: syncService },
+  setup(nara, { presence, sync }) {
     const { me, personality, userData, server } = nara;
     /** The day of the current visit. */
     let visitDay: number | undefined;
@@ -82,7 +80,7 @@ export const createDreams = ({ sync, aura }: DreamsDeps) =>
         if (server.state() !== "disconnected") return resolve();
         unsubscribe = server.onStateChange(() => resolve());
       });
-      await waitAtMost(nara, pullTimeoutMs, connected.then(sync.running.ensurePulled));
+      await waitAtMost(nara, pullTimeoutMs, connected.then(sync.ensurePulled));
       unsubscribe?.();
     };
 
@@ -93,7 +91,7 @@ export const createDreams = ({ sync, aura }: DreamsDeps) =>
         if (earlierDreams.some((dream) => dream.day === day)) return;
         const dream = composeDream({
           publicKey: me.publicKey,
-          dreamer: { name: me.name, id: me.id, aura: aura(), personality },
+          dreamer: { name: me.name, id: me.id, aura: presence.own.aura(), personality },
           day,
           firstDay: firstDayUntil(day),
           earlierDreams,
@@ -170,9 +168,8 @@ export const createDreams = ({ sync, aura }: DreamsDeps) =>
         }),
       },
     };
-  });
-
-export type DreamsService = ReturnType<typeof createDreams>;
+  },
+});
 
 /** Undefined if the looks are unknown or invalid. */
 function parseCompanion(looks: Companion): Companion | undefined {

@@ -11,11 +11,12 @@ import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { keySchema } from "../../base/schemas.ts";
 import { cleanText, excessCharacters, isBlank } from "../../codec/written-text.ts";
-import { type ServiceContext, service } from "../../runtime/service.ts";
+import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
 import { type DreamPicture, dreamPictureSchema } from "../../user-data/dream-picture.ts";
 import type { Transaction } from "../../user-data/user-data.ts";
-import type { SyncService } from "../user-data/sync.ts";
+import { presenceService } from "../presence/presence.ts";
+import { syncService } from "../user-data/sync.ts";
 import { befriendingCommands } from "./befriending.ts";
 import {
   blockedCards,
@@ -46,29 +47,26 @@ import { cardSchema, directMail, type MessageContent, type NaraCard, newToken } 
 import { createMailbox } from "./mailbox.ts";
 import { createOutbox } from "./outbox.ts";
 
-export interface FriendsDeps {
-  readonly sync: SyncService;
-  /** How this nara looks now. */
-  looks(): Pick<NaraCard, "nickname" | "aura">;
-  isReadOnly(): boolean;
-  /** If so, friend requests are neither sent nor accepted. Invitation links still work. */
-  hidesStrangers(): boolean;
-}
-
 /** The server reports new mail, so polling only covers lost notifications and a lost store. */
 const pollIntervalMs = 300_000;
 const maxRecentPats = 10;
 
-export const createFriends = ({ sync, looks, isReadOnly, hidesStrangers }: FriendsDeps) =>
-  service("friends", [directMail], (nara) => {
-    const { me, personality, userData, server } = nara;
+export const friendsService = builtInService({
+  name: "friends",
+  needs: { presence: presenceService, sync: syncService },
+  messages: [directMail],
+  setup(nara, { presence, sync }) {
+    const { me, personality, userData, server, settings } = nara;
+    const { hidesStrangers } = settings;
+    const isReadOnly = (): boolean => settings.manners.readOnly;
     const nowMs = (): number => msOf(nara.clock.nowNs());
     const myCard = (): NaraCard => ({
       key: me.publicKey,
       name: me.name,
       id: me.id,
       personality,
-      ...looks(),
+      nickname: settings.manners.nickname,
+      aura: presence.own.aura(),
     });
     const conversations = indexConversations(userData);
     const farFriends = followFarFriends(nara);
@@ -92,7 +90,7 @@ export const createFriends = ({ sync, looks, isReadOnly, hidesStrangers }: Frien
     userData.onChange(nara.viewChanged);
 
     const takePats = async (): Promise<void> => {
-      if (!userData.isPersistent || !(await sync.running.ensurePulled())) return;
+      if (!userData.isPersistent || !(await sync.ensurePulled())) return;
       const taken = await server.request("pats.take", {});
       if (!taken.ok || taken.value === 0) return;
       await userData.update((transaction) => {
@@ -132,7 +130,6 @@ export const createFriends = ({ sync, looks, isReadOnly, hidesStrangers }: Frien
           nara.every(() => pollIntervalMs, poll),
         ];
         onConnectionChange();
-        return accept(undefined);
       },
       stop() {
         for (const cancel of subscriptions) cancel();
@@ -155,9 +152,8 @@ export const createFriends = ({ sync, looks, isReadOnly, hidesStrangers }: Frien
         ...conversationCommands(nara, conversations),
       },
     };
-  });
-
-export type FriendsService = ReturnType<typeof createFriends>;
+  },
+});
 
 function conversationCommands(nara: ServiceContext, conversations: Conversations) {
   const { userData } = nara;

@@ -12,7 +12,7 @@ import { sha256Hex } from "../../codec/sha256.ts";
 import { createBackgroundTask } from "../../runtime/background-task.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
-import type { SyncService } from "../user-data/sync.ts";
+import type { Sync } from "../user-data/sync.ts";
 import {
   deleteRequestFrom,
   findFriend,
@@ -46,7 +46,7 @@ export interface MailInbox {
 }
 
 export interface InboxDeps {
-  readonly sync: SyncService;
+  readonly sync: Sync;
   readonly mailbox: Mailbox;
   readonly conversations: Conversations;
   hidesStrangers(): boolean;
@@ -104,7 +104,7 @@ export function createInbox(nara: ServiceContext, deps: InboxDeps): MailInbox {
   const acknowledging = createBackgroundTask(nara, async () => {
     const stored = [...unacknowledged];
     if (stored.length === 0) return true;
-    const result = await sync.running.flush();
+    const result = await sync.flush();
     if (result === "offline") return false;
     // Messages that are not durable stay in the mailbox, where the user's other devices find them.
     const safe = stored.filter(([, { message }]) => result === "durable" || message === undefined);

@@ -6,7 +6,7 @@ import { msOf } from "../../base/nanoseconds.ts";
 import { type ApiParams, apiLimits } from "../../base/server-api.ts";
 import { createBackgroundTask } from "../../runtime/background-task.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import type { SyncService } from "../user-data/sync.ts";
+import type { Sync } from "../user-data/sync.ts";
 import {
   friendships,
   invitations,
@@ -36,11 +36,7 @@ export interface Mailbox {
   stop(): void;
 }
 
-export function createMailbox(
-  nara: ServiceContext,
-  sync: SyncService,
-  myCard: () => NaraCard,
-): Mailbox {
+export function createMailbox(nara: ServiceContext, sync: Sync, myCard: () => NaraCard): Mailbox {
   const { userData, server } = nara;
   let lastResult: Exclude<PostOfficeState, "none"> = "open";
   let sentJson: string | undefined;
@@ -69,7 +65,7 @@ export function createMailbox(
   };
 
   const send = async (): Promise<typeof lastResult> => {
-    if (!(await sync.running.ensurePulled())) return "unreachable";
+    if (!(await sync.ensurePulled())) return "unreachable";
     const params = buildList();
     if (!isInUse() || JSON.stringify(params) === sentJson) return "open";
     const response = await server.request("mailbox.update", params);

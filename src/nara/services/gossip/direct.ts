@@ -6,9 +6,8 @@
 
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { type SocialPayload, social } from "../../events/social.ts";
-import type { TransportMode } from "../../mesh/transport-mode.ts";
 import { canCall } from "../../neighbours/neighbour.ts";
-import { forward, type Service, service } from "../../runtime/service.ts";
+import { builtInService } from "../../runtime/service.ts";
 
 /**
  * | way | meaning |
@@ -34,24 +33,17 @@ export interface TeaseDelivery extends Delivery {
   readonly words: string;
 }
 
-export interface DirectMessages {
-  readonly service: Service;
-  /** Signs a social event and delivers it to `name`. Gives its id, or a refusal if there is no way to deliver it. */
-  deliver(
-    name: string,
-    payload: Partial<SocialPayload>,
-  ): Promise<Outcome<Delivery & { readonly id: string }>>;
-}
+export const directService = builtInService({
+  name: "direct",
+  setup(nara) {
+    const hasZines = (): boolean =>
+      nara.settings.transport.mode() !== "mqtt" && nara.mesh.address() !== "";
 
-export interface DirectMessagesParts {
-  mode(): TransportMode;
-}
-
-export function createDirectMessages(parts: DirectMessagesParts): DirectMessages {
-  const direct = service("direct", [], (nara) => {
-    const hasZines = (): boolean => parts.mode() !== "mqtt" && nara.mesh.address() !== "";
-
-    const deliver: DirectMessages["deliver"] = async (name, payload) => {
+    /** Signs a social event and delivers it to `name`. Gives its id, or a refusal if there is no way to deliver it. */
+    const deliver = async (
+      name: string,
+      payload: Partial<SocialPayload>,
+    ): Promise<Outcome<Delivery & { readonly id: string }>> => {
       const isCallable = canCall(nara, name);
       if (!isCallable && !nara.plazaIsOpen() && !hasZines()) {
         return refuse(nara.texts().refusals.notConnected);
@@ -75,7 +67,5 @@ export function createDirectMessages(parts: DirectMessagesParts): DirectMessages
       return refuse(nara.texts().refusals.cannotReach(name));
     };
     return { deliver };
-  });
-
-  return { service: direct, ...forward(direct, "deliver") };
-}
+  },
+});

@@ -8,23 +8,22 @@
  * Where there are guides, a page hears the plaza itself, and they tell it all lives. So of the events of others, a
  * zine from or to a page passes on only what naras did to each other. Go naras get everything.
  */
+
+import { createListeners } from "../../base/listeners.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome } from "../../base/outcome.ts";
-import type { Cancel } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
 import { isTrustedTier } from "../../base/tiers.ts";
 import { isEvidence, social } from "../../events/social.ts";
-import type { SyncEvent } from "../../events/sync-event.ts";
-import type { MemoryProfile } from "../../identity/host.ts";
-import type { OnlineState } from "../../identity/looks.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
 import type { ZineExchange } from "../../mesh/endpoints/endpoint.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";
 import { newspaperIntervalS } from "../../neighbours/buzz.ts";
-import { type Neighbours, reachableNeighbours } from "../../neighbours/neighbour.ts";
-import { forward, type Service, service } from "../../runtime/service.ts";
+import { reachableNeighbours } from "../../neighbours/neighbour.ts";
+import { builtInService } from "../../runtime/service.ts";
 import { createZineContents } from "../../sync/shareable-events.ts";
 import { type PrintedEvent, takeZine } from "../../sync/zine.ts";
+import { presenceService } from "../presence/presence.ts";
 import { createDiscovery } from "./discovery.ts";
 
 /** What the page shows about zines, counted since this nara started. Times are 0 for never. */
@@ -39,45 +38,20 @@ export interface ZineCounts {
   readonly lastTease?: { readonly eventId: string; readonly from: string };
 }
 
-export interface GossipParts {
-  readonly neighbours: Neighbours;
-  /** 0–100. */
-  chattiness(): number;
-  /** It can change at any time. */
-  memory(): Pick<MemoryProfile, "mode">;
-  mode(): TransportMode;
-  onModeChange(listener: () => void): Cancel;
-  /** See `Presence`. @param atS Unix seconds */
-  signOfLife(name: string, atS: number): void;
-  /** See `Presence`. */
-  certainPresenceOf(name: string): OnlineState;
-  /** See `Presence`. */
-  recentReports(): readonly SyncEvent[];
-  /**
-   * This nara slept or had no connection until a moment ago. Others may think that this nara is gone, and must first
-   * get evidence that it did not restart. So no zine is sent.
-   */
-  hasJustReturned(): boolean;
-  /** The counts have changed. */
-  onChange(): void;
-}
-
-export interface Gossip {
-  readonly service: Service;
-  counts(): ZineCounts;
-  /** The events that a zine of this nara to this receiver contains now. */
-  zineContents(receiver: string): readonly PrintedEvent[];
-  /** Another nara has exchanged zines with this one. */
-  countExchange(exchange: ZineExchange): void;
-}
-
 /**
  * How long a stopping nara waits for the answers to its last zine (presence-and-life §2, Chau out).
  */
 const lastRoundMs = 500;
 
-export function createGossip(parts: GossipParts): Gossip {
-  const gossip = service("gossip", [], (nara) => {
+export const gossipService = builtInService({
+  name: "gossip",
+  needs: { presence: presenceService },
+  setup(nara, { presence }) {
+    const { settings } = nara;
+    /** In read-only mode, a nara sends no zines, as in the mode "mqtt". */
+    const mode = (): TransportMode =>
+      settings.manners.readOnly ? "mqtt" : settings.transport.mode();
+    const countChanges = createListeners<void>();
     let counts: ZineCounts = {
       sent: 0,
       received: 0,
@@ -85,7 +59,8 @@ export function createGossip(parts: GossipParts): Gossip {
       lastReceivedAtMs: 0,
     };
 
-    const countExchange: Gossip["countExchange"] = ({ received, sent }) => {
+    /** Counts an exchange of zines, whichever nara has begun it. */
+    const countExchange = ({ received, sent }: ZineExchange): void => {
       const nowMs = msOf(nara.clock.nowNs());
       if (sent > 0) counts = { ...counts, sent: counts.sent + 1, lastSentAtMs: nowMs };
       if (received > 0) {
@@ -95,7 +70,7 @@ export function createGossip(parts: GossipParts): Gossip {
           lastReceivedAtMs: nowMs,
         };
       }
-      parts.onChange();
+      countChanges.notify();
     };
 
     const exchangeZine = async (
@@ -110,7 +85,7 @@ export function createGossip(parts: GossipParts): Gossip {
       await takeZine(answer.value, {
         take: nara.take,
         countDrop: nara.countDrop,
-        signOfLife: parts.signOfLife,
+        signOfLife: presence.signOfLife,
       });
       countExchange({
         received: answer.value.ids.length,
@@ -122,8 +97,8 @@ export function createGossip(parts: GossipParts): Gossip {
     const contentsAt = createZineContents(nara.ledger, {
       me: nara.me.name,
       isSecondHand: nara.isSecondHand,
-      certainPresenceOf: parts.certainPresenceOf,
-      recentReports: parts.recentReports,
+      certainPresenceOf: presence.certainPresenceOf,
+      recentReports: presence.recentReports,
     });
 
     /** Evidence shows that the receiver is a nara of this program. */
@@ -131,28 +106,31 @@ export function createGossip(parts: GossipParts): Gossip {
       nara.mesh.guides().length > 0 &&
       (nara.trust.isGuided() || nara.trust.tierOf(receiver) !== "guide") &&
       nara.ledger.targeting("social", receiver).some(({ payload }) => isEvidence(payload)) &&
-      parts.mode() !== "gossip" &&
-      parts.neighbours.neighbour(receiver)?.status.transportMode !== "gossip";
+      mode() !== "gossip" &&
+      presence.neighbour(receiver)?.status.transportMode !== "gossip";
 
     const isOwnOrDeed = ({ event }: PrintedEvent): boolean =>
       event.emitter === nara.me.name || (event.kind === "social" && !isEvidence(event.payload));
 
+    /** The events that a zine of this nara to this receiver contains now. */
     const zineContents = (receiver: string, all = contentsAt(nara.clock.nowNs())) =>
       needsOnlyDeeds(receiver) ? all.filter(isOwnOrDeed) : all;
 
     const discovery = createDiscovery({
-      ...parts,
+      neighbours: presence,
+      mode,
+      onModeChange: settings.transport.onChange,
       nara,
       exchangeZine: (name) => exchangeZine(name, zineContents(name)),
     });
 
     /** Sends a zine to some neighbours. Resolves when all of them have answered or failed. */
     const sendZines = async (): Promise<void> => {
-      if (parts.mode() === "mqtt" || nara.mesh.address() === "") return;
+      if (mode() === "mqtt" || nara.mesh.address() === "") return;
       const contents = contentsAt(nara.clock.nowNs());
       if (contents.length === 0) return;
-      const count = receiverCount(parts.memory().mode === "short", nara.random.fraction());
-      const names = shuffled(reachableNeighbours(nara, parts.neighbours), nara.random).map(
+      const count = receiverCount(settings.memory.mode === "short", nara.random.fraction());
+      const names = shuffled(reachableNeighbours(nara, presence), nara.random).map(
         ({ name }) => name,
       );
       // Anybody could invent so many naras that all zines go to them.
@@ -166,24 +144,25 @@ export function createGossip(parts: GossipParts): Gossip {
 
     return {
       counts: () => counts,
+      onCountsChange: countChanges.add,
       zineContents,
       countExchange,
       start() {
         discovery.start();
-        // `onChange` is not needed here, because `countExchange` calls it afterwards.
+        // `countExchange` notifies the listeners afterwards.
         nara.on(social, ({ id, payload }, { source }) => {
           if (source.path === "zine" && payload.type === "tease")
             counts = { ...counts, lastTease: { eventId: id, from: source.from } };
         });
         nara.after(firstRoundDelayMs, () => {
           nara.every(
-            () => roundPauseMs(parts.chattiness()),
+            () => roundPauseMs(presence.own.chattiness()),
             () => {
-              if (!parts.hasJustReturned()) void sendZines();
+              // After a gap, others must first get evidence that this nara did not restart.
+              if (!presence.hasJustReturned()) void sendZines();
             },
           );
         });
-        return accept(undefined);
       },
       stop: () =>
         new Promise<void>((resolve) => {
@@ -195,10 +174,8 @@ export function createGossip(parts: GossipParts): Gossip {
           });
         }),
     };
-  });
-
-  return { service: gossip, ...forward(gossip, "counts", "zineContents", "countExchange") };
-}
+  },
+});
 
 /** Time before the first pause begins. */
 export const firstRoundDelayMs = 30_000;

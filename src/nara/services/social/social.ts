@@ -10,6 +10,7 @@
 import * as v from "valibot";
 import { setNewest } from "../../base/bounded-map.ts";
 import { teaseCooldownS } from "../../base/limits.ts";
+import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
@@ -31,37 +32,19 @@ import {
   isOnline,
   type Neighbour,
 } from "../../neighbours/neighbour.ts";
-import { forward, service } from "../../runtime/service.ts";
+import { builtInService } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
-import type { Delivery, DirectMessages, TeaseDelivery } from "../gossip/direct.ts";
+import { type Delivery, directService, type TeaseDelivery } from "../gossip/direct.ts";
+import { presenceService } from "../presence/presence.ts";
+import type { Sighting } from "../presence/state.ts";
 import {
   createTeaseCooldown,
   isAboutUptime,
   randomTeaseReason,
   saidByAnother,
-  type Teaser,
   teaseReason,
   waitsForOthers,
 } from "./teases.ts";
-
-export interface SocialParts {
-  /** The identity of this nara. */
-  readonly teaser: Teaser;
-  neighbour(name: string): Neighbour | undefined;
-  neighbours(): readonly Neighbour[];
-  isInMyBarrio(neighbour: Neighbour): boolean;
-  /**
-   * False while booting, after waking, during quiet hours, in read-only mode, and if the owner has
-   * switched off teases.
-   */
-  mayTeaseNow(): boolean;
-  readonly deliver: DirectMessages["deliver"];
-  addBuzz(by: number): void;
-  /** `ownerMayTeaseAtMs` has changed for this neighbour. */
-  onOwnerTeased(name: string): void;
-}
-
-export type Social = ReturnType<typeof createSocial>;
 
 const teaseReasons = v.union([
   v.picklist(teaseTopics),
@@ -89,9 +72,15 @@ const maxRemarks = 2_000;
 /** A nara that has restarted publishes its first newspaper within this time. */
 const justRestartedS = 20;
 
-export function createSocial(parts: SocialParts) {
-  const social = service("social", [], (nara) => {
+export const socialService = builtInService({
+  name: "social",
+  needs: { presence: presenceService, direct: directService },
+  setup(nara, { presence, direct }) {
     const { me, clock, random, ledger } = nara;
+    const { own } = presence;
+    const ownerTeases = createListeners<string>();
+    const mayTeaseNow = (): boolean =>
+      nara.settings.manners.teasesOthers && presence.maySocialise();
     const nowS = (): number => secondsOf(clock.nowNs());
     const cooldown = createTeaseCooldown(nowS);
     const isWithinRate = createRateLimit(clock, 1);
@@ -122,8 +111,8 @@ export function createSocial(parts: SocialParts) {
       shareOfTrendBefore:
         before.status.trend === after.status.trend
           ? 0
-          : shareOf(before.status.trend, after, parts.neighbours()),
-      isInMyBarrio: parts.isInMyBarrio(after),
+          : shareOf(before.status.trend, after, presence.neighbours()),
+      isInMyBarrio: own.barrioOf(after).name === own.barrio().name,
     });
 
     const sendTease = async (
@@ -135,12 +124,12 @@ export function createSocial(parts: SocialParts) {
         return refuse(nara.texts().refusals.tooManyTeases);
       }
       teasing.add(target);
-      const delivery = await parts.deliver(target, payload);
+      const delivery = await direct.deliver(target, payload);
       teasing.delete(target);
       if (!delivery.ok) return delivery;
       cooldown.forgetOld();
       cooldown.record(me.name, target);
-      parts.addBuzz(buzzOfTease);
+      own.addBuzz(buzzOfTease);
       return accept({
         ...delivery.value,
         words:
@@ -163,7 +152,7 @@ export function createSocial(parts: SocialParts) {
     };
 
     const isUnfair = (target: string, reason: string): boolean =>
-      isAboutUptime(reason) && !isExpectedToStayOnline(parts.neighbour(target));
+      isAboutUptime(reason) && !isExpectedToStayOnline(presence.neighbour(target));
 
     const teaseUnlessSaid = (target: string, reason: TeaseReason): void => {
       teasing.delete(target);
@@ -173,23 +162,21 @@ export function createSocial(parts: SocialParts) {
         { me: me.name, target, reason },
         clock.nowNs(),
       );
-      if (!isSaid && mayTease(target) && parts.mayTeaseNow()) void teaseByItself(target, reason);
+      if (!isSaid && mayTease(target) && mayTeaseNow()) void teaseByItself(target, reason);
     };
 
-    /** A neighbour has shown that it is online. @param before its earlier record */
-    const sawAlive = (before: Neighbour | undefined, after: Neighbour): void => {
+    const considerTease = ({ before, after }: Sighting): void => {
       const target = after.name;
       if (before === undefined || target === me.name) return;
       const nowMs = clock.monotonicMs();
-      if (nowMs - lastTeaseMs < autoTeasePauseMs || !mayTease(target) || !parts.mayTeaseNow())
-        return;
+      if (nowMs - lastTeaseMs < autoTeasePauseMs || !mayTease(target) || !mayTeaseNow()) return;
       // Without a Status, the target may be a browser nara. The tease then waits for its first newspaper.
       const isIdentified = hasToldStatus(after);
       const isBrowserNara = isIdentified && !isExpectedToStayOnline(after);
       // Residents tease their visitors only with the jokes of their characters (server/residents/troupe.ts).
       if (isBrowserNara && nara.trust.tierOf(me.name) === "guide") return;
       const chooseReason = isBrowserNara ? randomTeaseReason : teaseReason;
-      const reason = chooseReason(parts.teaser, occasionFor(before, after));
+      const reason = chooseReason(nara.identity, occasionFor(before, after));
       if (reason === undefined || isRepeatedRemark(reason, after)) return;
       lastTeaseMs = nowMs;
       teasing.add(target);
@@ -206,7 +193,7 @@ export function createSocial(parts: SocialParts) {
       setNewest(ownerDeadlinesMs, name, nowMs + teaseCooldownS * 1000, maxReceivers);
       const sent = await sendTease(ownersTeasePayload(me.name, name));
       if (!sent.ok) ownerDeadlinesMs.delete(name);
-      parts.onOwnerTeased(name);
+      ownerTeases.notify(name);
       return sent;
     };
 
@@ -216,7 +203,7 @@ export function createSocial(parts: SocialParts) {
     ): Promise<Outcome<TeaseDelivery>> => {
       nara.contact(name);
       if (name === me.name) return refuse(nara.texts().refusals.teasesItself);
-      if (parts.neighbour(name) === undefined) return refuse(nara.texts().refusals.notMet(name));
+      if (presence.neighbour(name) === undefined) return refuse(nara.texts().refusals.notMet(name));
       if (reason === undefined) return teaseForOwner(name);
       if (mayTease(name)) return teaseByItself(name, isUnfair(name, reason) ? "random" : reason);
       return refuse(nara.texts().refusals.justTeased(name, cooldown.minutesLeft(me.name, name)));
@@ -224,14 +211,14 @@ export function createSocial(parts: SocialParts) {
 
     /** Waves at a neighbour, or stamps its postcard. */
     const waveOrStamp = async (name: string, action: WaveOrStamp): Promise<Outcome<Delivery>> => {
-      if (name === me.name || parts.neighbour(name) === undefined) {
+      if (name === me.name || presence.neighbour(name) === undefined) {
         return refuse(nara.texts().refusals.notMet(name));
       }
       const { one, all } = wavesAndStampsPerMinute;
       if (!mayWaveOrStamp(`to ${name}`, one) || !mayWaveOrStamp("to anybody", all)) {
         return refuse(nara.texts().refusals.tooManyWaves);
       }
-      return parts.deliver(name, waveOrStampPayload(me.name, name, action));
+      return direct.deliver(name, waveOrStampPayload(me.name, name, action));
     };
 
     const wave = (name: string, reason: Wave = "wave"): Promise<Outcome<Delivery>> => {
@@ -239,9 +226,11 @@ export function createSocial(parts: SocialParts) {
       return waveOrStamp(name, reason);
     };
 
+    presence.onSighting(considerTease);
     return {
-      sawAlive,
       ownerMayTeaseAtMs,
+      /** `ownerMayTeaseAtMs` has changed for this neighbour. */
+      onOwnerTeased: ownerTeases.add,
       waveOrStamp,
       commands: {
         /** Teases a neighbour. Without a reason it is a tease of the owner, and the nara chooses the words. */
@@ -253,13 +242,8 @@ export function createSocial(parts: SocialParts) {
         }),
       },
     };
-  });
-
-  return {
-    service: social,
-    ...forward(social, "sawAlive", "ownerMayTeaseAtMs", "waveOrStamp"),
-  };
-}
+  },
+});
 
 /** The share of online naras that follow `trend`, 0–1. `seen` replaces its old record. */
 function shareOf(trend: string, seen: Neighbour, all: readonly Neighbour[]): number {

@@ -2,9 +2,10 @@
  * The album's souvenirs, with one immutable record for each. None is ever deleted. Pages create them from
  * what the view shows.
  */
+
 import * as v from "valibot";
 import { accept } from "../../base/outcome.ts";
-import { service } from "../../runtime/service.ts";
+import { builtInService } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";
 
@@ -63,8 +64,9 @@ const collections = [souvenirs, residentPostcards];
 
 const newestFirst = (a: Souvenir, b: Souvenir): number => b.atMs - a.atMs || (a.id < b.id ? -1 : 1);
 
-export const createAlbum = () =>
-  service("album", [], (nara) => {
+export const albumService = builtInService({
+  name: "album",
+  setup(nara) {
     const { userData } = nara;
     const list = (): Souvenir[] =>
       collections.flatMap((source) => userData.entries(source).map(([, souvenir]) => souvenir));
@@ -102,4 +104,5 @@ export const createAlbum = () =>
         }),
       },
     };
-  });
+  },
+});

@@ -1,9 +1,10 @@
 /** Exports and imports all user data, for backup files. Also migrates the formats of version 0.2. */
+
 import * as v from "valibot";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { parseJsonAs } from "../../base/schemas.ts";
 import type { Texts } from "../../base/texts.ts";
-import { service } from "../../runtime/service.ts";
+import { builtInService } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
 import { recordSchema } from "../../user-data/records.ts";
 import type { Transaction } from "../../user-data/user-data.ts";
@@ -32,8 +33,9 @@ export function parseSnapshot(
   return migrateFriends(snapshot.friends, dryRun) ? accept(snapshot) : refuse(damagedBackup);
 }
 
-export const createBackup = () =>
-  service("backup", [], (nara) => {
+export const backupService = builtInService({
+  name: "backup",
+  setup(nara) {
     const { userData, me } = nara;
     userData.addMigration(`friends of ${me.publicKey}`, migrateFriends);
     userData.addMigration(`note of ${me.id}`, migrateNotes(nara));
@@ -63,4 +65,5 @@ export const createBackup = () =>
         importUserData: command({ takes: [v.string()], sends: false, run: importUserData }),
       },
     };
-  });
+  },
+});

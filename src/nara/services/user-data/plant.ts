@@ -2,16 +2,18 @@
  * The plant beside the nara grows one step on each day with a visit. The days are a grow-only set, so
  * the visits of all devices add up, a day counts once, and a new device cannot reset the plant.
  */
+
 import * as v from "valibot";
-import { service } from "../../runtime/service.ts";
+import { builtInService } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";
 
 /** The id is the number of the day in the user's calendar. */
 export const plantDays = collection("plant-days", v.literal(true), { isAutomatic: true });
 
-export const createPlant = () =>
-  service("plant", [], (nara) => {
+export const plantService = builtInService({
+  name: "plant",
+  setup(nara) {
     const { userData } = nara;
     userData.watch(plantDays, nara.viewChanged);
     return {
@@ -29,4 +31,5 @@ export const createPlant = () =>
         }),
       },
     };
-  });
+  },
+});

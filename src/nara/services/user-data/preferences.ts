@@ -1,11 +1,13 @@
 /** The user's nickname and preferences. Each is its own record, so changes from two devices merge. */
+
 import * as v from "valibot";
 import { quietHoursSchema } from "../../base/schemas.ts";
 import { cleanNickname } from "../../codec/written-text.ts";
 import type { Manners } from "../../identity/manners.ts";
-import { service } from "../../runtime/service.ts";
+import { builtInService } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";
+import { presenceService } from "../presence/presence.ts";
 
 const preferencesSchema = v.object({
   nickname: v.exactOptional(v.pipe(v.string(), v.transform(cleanNickname))),
@@ -19,21 +21,18 @@ const preferencesSchema = v.object({
 /** The id is the name of a preference, and the value is an object with only that member. */
 export const preferences = collection("preferences", preferencesSchema);
 
-export interface PreferencesDeps {
-  current(): Manners;
-  /** Applies the preferences to the running nara. */
-  apply(preferences: Manners): void;
-}
-
-export const createPreferences = ({ current, apply }: PreferencesDeps) =>
-  service("preferences", [], (nara) => {
-    const { userData } = nara;
+export const preferencesService = builtInService({
+  name: "preferences",
+  needs: { presence: presenceService },
+  setup(nara, { presence }) {
+    const { userData, settings } = nara;
     userData.watch(preferences, (names) => {
-      apply(Object.assign({}, current(), ...names.map((name) => userData.get(preferences, name))));
+      const changes = names.map((name) => userData.get(preferences, name));
+      presence.setManners(Object.assign({}, settings.manners, ...changes));
       nara.viewChanged();
     });
     return {
-      views: { preferences: current },
+      views: { preferences: () => settings.manners },
       commands: {
         /** Changes the given preferences, and leaves the others alone. */
         setPreferences: command({
@@ -47,6 +46,5 @@ export const createPreferences = ({ current, apply }: PreferencesDeps) =>
         }),
       },
     };
-  });
-
-export type PreferencesService = ReturnType<typeof createPreferences>;
+  },
+});

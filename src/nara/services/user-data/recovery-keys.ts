@@ -10,9 +10,8 @@ import * as v from "valibot";
 import { accept } from "../../base/outcome.ts";
 import { sha256Hex } from "../../codec/sha256.ts";
 import { utf8 } from "../../codec/utf8.ts";
-import type { Identity } from "../../identity/identity.ts";
 import { wrapSoul } from "../../identity/seal.ts";
-import { service } from "../../runtime/service.ts";
+import { builtInService } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";
 import { wrappedSouls } from "./sync.ts";
@@ -26,9 +25,10 @@ export interface RecoveryKeysView {
 
 const closedOffers = collection("closed-offers", v.boolean(), { isAutomatic: true });
 
-export const createRecoveryKeys = (identity: Identity) =>
-  service("recovery-keys", [], (nara) => {
-    const { userData } = nara;
+export const recoveryKeysService = builtInService({
+  name: "recovery-keys",
+  setup(nara) {
+    const { identity, userData } = nara;
     // A soul can be imported under another name, and the wrapped soul contains the name.
     const deriveKey = (purpose: string): string =>
       bytesToHex(
@@ -83,6 +83,5 @@ export const createRecoveryKeys = (identity: Identity) =>
         }),
       },
     };
-  });
-
-export type RecoveryKeysService = ReturnType<typeof createRecoveryKeys>;
+  },
+});

@@ -2,14 +2,15 @@
  * Keeps the server's encrypted copy of the user data up to date (docs/explanation/sync.md). It syncs
  * after each change, after each reconnect, and every few minutes.
  */
+
 import * as v from "valibot";
 import { msOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { waitAtMost } from "../../base/retry.ts";
-import type { TextCipher } from "../../identity/seal.ts";
+import { createTextCipher } from "../../identity/seal.ts";
 import { createBackgroundTask } from "../../runtime/background-task.ts";
-import { service } from "../../runtime/service.ts";
+import { type ApiOf, builtInService } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
 import { collection, syncSetting } from "../../user-data/records.ts";
 import { createReplication, type SyncResult } from "../../user-data/replication.ts";
@@ -57,9 +58,13 @@ const intervalMs = 300_000;
 /** How long a stopping nara waits for its last changes to be uploaded. */
 const flushTimeoutMs = 2000;
 
-export const createSync = (cipher: TextCipher) =>
-  service("sync", [], (nara) => {
+export type Sync = ApiOf<typeof syncService>;
+
+export const syncService = builtInService({
+  name: "sync",
+  setup(nara) {
     const { userData, server } = nara;
+    const cipher = createTextCipher(nara.identity.soul.seed, "nara:sync:v1", nara.random);
     const replication = createReplication({ userData, server, cipher, random: nara.random });
     const isEnabled = (): boolean | undefined => userData.get(syncSetting, "enabled");
     /** The wrapped souls that were sent on this connection. */
@@ -179,9 +184,8 @@ export const createSync = (cipher: TextCipher) =>
         }),
       },
     };
-  });
-
-export type SyncService = ReturnType<typeof createSync>;
+  },
+});
 
 const stateAfter = (error: Extract<SyncResult, { ok: false }>["refusal"]): SyncState =>
   error === "quota" || error === "unsupported" ? error : "offline";
