@@ -107,6 +107,17 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "web",
     "",
   ],
+  "src/worker/": [
+    "base",
+    "storage",
+    "hosted-nara",
+    "messaging",
+    "host",
+    "page",
+    "service-worker",
+    "handover",
+    "",
+  ],
   "src/ui/": [
     "styles",
     "base",

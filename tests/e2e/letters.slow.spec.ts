@@ -117,7 +117,7 @@ test("the postcard of a blocked nara is hidden in Post and in the diary", async 
   await expect(ben.getByRole("link", { name: `${shortName(anaName)}, on the hill` })).toBeVisible();
   await expect(ana.getByRole("link", { name: `${shortName(benName)}, on the hill` })).toBeVisible();
   const { from } = await ask(ben, "invite", []);
-  await ask(ben, "send-postcard", { message: "buy my pebbles" });
+  await ask(ben, "queuePostcard", ["buy my pebbles"]);
   const diary = ana.getByRole("region", { name: "Diary" });
   await expect(diary).toContainText(`postcard from ${shortName(benName)}`, { ignoreCase: true });
   await expect(diary).not.toContainText("buy my pebbles");

@@ -21,7 +21,7 @@ test("a letter reaches a friend, and its draft survives a failed save", async ({
   await expect(ben.getByText("Couldn't save that")).toBeVisible();
   await expect(paper).toHaveValue("Dear Ana");
 
-  await ask(ben, "store-again", {});
+  await ask(ben, "storeAgain", []);
   await ben.getByRole("button", { name: "Send letter" }).click();
   await ana.getByRole("link", { name: "A letter from" }).click();
   await ana.getByRole("button", { name: "Tap to open" }).click();

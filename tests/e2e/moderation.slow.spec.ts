@@ -43,7 +43,7 @@ test("reports reach the operator, who blocks the sender", async ({ browser }) =>
   const invitation = await ask(ana, "invite", []);
   await ask(eve, "acceptInvitation", [invitation.code]);
   await ask(eve, "writeLetter", [invitation.from.key, "You smell"]);
-  await ask(eve, "send-postcard", { message: "Buy my pebbles" });
+  await ask(eve, "queuePostcard", ["Buy my pebbles"]);
 
   await openView(ana, `/letters/${eveName}`);
   await ana.getByRole("button", { name: /to open/i }).click();

@@ -375,7 +375,7 @@ test("a website can neither read the nara of its reader nor command it", async (
     const heard: unknown[] = [frame?.contentDocument];
     Object.assign(window, { heard });
     addEventListener("message", ({ data }) => heard.push(data));
-    const command = { type: "command", id: 1, name: "export-soul", input: {} };
+    const command = { type: "command", id: 1, name: "exportSoul", input: [] };
     for (const message of [null, "", command]) frame?.contentWindow?.postMessage(message, "*");
   });
   // When the frame has drawn the answer to a click, it has handled these messages.

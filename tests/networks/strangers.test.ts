@@ -87,12 +87,12 @@ test("no free text of a hidden stranger reaches a page", async () => {
   const { details } = ana.recall;
   const page = details.page({ kinds: [], name: "", words: "", cursor: "", limit: 500 });
   const results: readonly (readonly [command: string, result: unknown])[] = [
-    ["recall", page],
-    ...page.entries.map(({ id }) => ["event", details.event(id)] as const),
-    ["beliefs", details.beliefs("ana", 0)],
-    ["life", details.life("ana")],
-    ["distances", details.distances()],
-    ["clout", await during(details.clout())],
+    ["recallEvents", page],
+    ...page.entries.map(({ id }) => ["explainEvent", details.event(id)] as const),
+    ["explainBeliefs", details.beliefs("ana", 0)],
+    ["describeLife", details.life("ana")],
+    ["listDistances", details.distances()],
+    ["describeClout", await during(details.clout())],
   ];
   const sentToPage = (policy: StrangerPolicy): string => {
     const strangers = strangersOf(ana, policy);

@@ -127,14 +127,14 @@ function keepUpToDate(page: PageContext): void {
     firstScreenShown: started.then(() => new Promise((resolve) => startQueue.add("rest", resolve))),
     exportMemories: async () => {
       if (!isRunning()) return undefined;
-      const exported = await client.ask("export-events", {});
+      const exported = await client.ask("exportEvents", []);
       return exported.ok ? exported.value.dump : undefined;
     },
   });
   void started.then(async () => {
     preserveDrafts(page);
     const dump = await collectMemories();
-    if (dump !== undefined) await client.ask("import-events", { dump });
+    if (dump !== undefined) await client.ask("importEvents", [dump]);
   });
 }
 

@@ -73,7 +73,7 @@ const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff: boole
           type="button"
           class="primary"
           disabled={answer.busy()}
-          onClick={() => void answer.waitFor(client.ask("use-here", {}))}
+          onClick={() => void answer.waitFor(client.ask("useHere", []))}
         >
           {texts.useHere}
         </button>
@@ -105,7 +105,7 @@ const Erased = (props: { readonly name: string }) => {
             type="button"
             class="danger"
             disabled={answer.busy()}
-            onClick={() => void answer.waitFor(client.ask("sign-out", {}))}
+            onClick={() => void answer.waitFor(client.ask("signOut", []))}
           >
             {texts.remove}
           </button>
@@ -159,7 +159,7 @@ const NewNara = (props: { readonly class?: string; readonly children: JSX.Elemen
   const startAnew = async (): Promise<void> => {
     // The home page shows its birth.
     flags.set("birth-shown", false);
-    await answer.waitFor(client.ask("start-anew", {}));
+    await answer.waitFor(client.ask("startAnew", []));
   };
   return (
     <div class="buttons">

@@ -120,8 +120,8 @@ test("after a gap the page says hello again, once until the answer", () => {
 test("a command gets its own answer", async () => {
   const host = createQuietHost();
   const client = createNaraClient(host, clientTexts);
-  const one = client.ask("export-soul", {});
-  const other = client.ask("read-note", {});
+  const one = client.ask("exportSoul", []);
+  const other = client.ask("readNote", []);
   host.say({ type: "result", id: 2, result: { ok: true, value: 7 } });
   host.say({ type: "result", id: 1, result: { ok: false, refusal: "no" } });
   expect(await one).toEqual({ ok: false, refusal: "no" });
@@ -132,10 +132,10 @@ test("a command is refused when the host restarts or does not answer", async () 
   const host = createQuietHost();
   const client = createNaraClient(host, clientTexts);
   host.say(alive("a"));
-  const asked = client.ask("export-soul", {});
+  const asked = client.ask("exportSoul", []);
   host.say(alive("b"));
   expect((await asked).ok).toBe(false);
-  const unheard = client.ask("export-soul", {});
+  const unheard = client.ask("exportSoul", []);
   vi.advanceTimersByTime(20_000);
   expect((await unheard).ok).toBe(false);
 });

@@ -11,7 +11,6 @@ import type { CarriedPostcard } from "../../nara/view/view.ts";
 import type { NaraView, ViewPartName } from "../../nara/view/view-parts.ts";
 import type { HostTrouble } from "../../worker/page/connect.ts";
 import {
-  type CommandCall,
   type CommandInputs,
   type CommandName,
   type CommandResults,
@@ -212,7 +211,7 @@ export const createNaraClient = (
           clearTimeout(timer);
           answer(result as Outcome<CommandResults[Name]>);
         });
-        connection.post({ type: "command", id, ...({ name, input } as CommandCall) });
+        connection.post({ type: "command", id, name, input });
       });
     },
   };

@@ -14,7 +14,7 @@ export function createSettingChanges() {
   return {
     answer,
     change: async (change: SettingChange) =>
-      (await answer.waitFor(client.ask("change-setting", change))).ok,
+      (await answer.waitFor(client.ask("changeSetting", [change]))).ok,
     setPreferences: async (changes: Partial<Manners>) =>
       (await answer.waitFor(client.ask("setPreferences", [changes]))).ok,
   };

@@ -2,17 +2,15 @@
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { PlazaView } from "../../nara/view/view.ts";
 import type { NaraViewDelta } from "../../nara/view/view-parts.ts";
-import type { CommandHandlers } from "../../worker/host/commands.ts";
 import {
   buildId,
-  type CommandCall,
   type CommandResults,
   type HostState,
   type ToPage,
   withDelta,
 } from "../../worker/protocol.ts";
 import type { NaraConnection } from "../base/nara-client.ts";
-import { memoryAnswers } from "./sample-memory.ts";
+import { type FakeCommands, memoryAnswers } from "./sample-memory.ts";
 import {
   sampleAcquaintance,
   sampleChain,
@@ -42,21 +40,21 @@ export const createFakeHost = (first: HostState): FakeHost => {
   };
   const snapshot = (): void => send({ type: "state", epoch: "fake", seq, state });
 
-  const answers = (): Partial<CommandHandlers> => {
+  const answers = (): FakeCommands => {
     const view = state.status === "running" ? state.view : sampleView(0, Date.now());
     return {
       ...memoryAnswers(view),
       listSouvenirs: () => accept([]),
       exportUserData: () => accept(""),
-      "export-soul": () => accept({ soul, name: view.me.name }),
-      checkpoints: ({ name }) =>
+      exportSoul: () => accept({ soul, name: view.me.name }),
+      listCheckpoints: (name) =>
         accept(sampleChain([name, ...view.neighbours.map((one) => one.name)], Date.now())),
-      acquaintance: ({ name }) => accept(sampleAcquaintance(name, view, Date.now())),
-      life: ({ name }) => accept(sampleLife(name, view, Date.now())),
+      describeAcquaintance: (name) => accept(sampleAcquaintance(name, view, Date.now())),
+      describeLife: (name) => accept(sampleLife(name, view, Date.now())),
       wave: () => accept({ way: "direct", isKept: true }),
       tease: () =>
         accept({ way: "direct", isKept: true, words: "a small pebble, thrown with affection" }),
-      distances: () =>
+      listDistances: () =>
         accept(
           view.neighbours
             .filter(({ online }) => online === "ONLINE")
@@ -67,18 +65,18 @@ export const createFakeHost = (first: HostState): FakeHost => {
               direction: at * 2.4,
             })),
         ),
-      clout: () => accept(sampleClout(view)),
-      "last-visit": () => accept(null),
-      "read-note": () => {
+      describeClout: () => accept(sampleClout(view)),
+      readLastVisit: () => accept(null),
+      readNote: () => {
         const note = { text: "the key is under the third stone", savedAtMs: Date.now() - 90_000 };
-        return accept({ note, earlier: null });
+        return accept({ note, earlier: undefined });
       },
-      play: ([name, hand]) => {
+      play: (name, hand) => {
         const outcome = ({ rock: "won", paper: "lost", scissors: "drawn" } as const)[hand];
         return accept({ name, mine: hand, theirs: "scissors", outcome });
       },
-      "send-postcard": () => accept(undefined),
-      "inspect-soul": (typed) => {
+      queuePostcard: () => accept(undefined),
+      inspectSoul: (typed) => {
         if (typed.soul.length < 40) return refuse("That isn't a soul: it's too short.");
         return accept({
           ...inspectedNara(typed.name || "velvet-otter-204"),
@@ -86,9 +84,9 @@ export const createFakeHost = (first: HostState): FakeHost => {
           same: typed.soul === soul,
         });
       },
-      "wrap-soul": () => accept(""),
-      "preview-rename": ({ name }) => accept(inspectedNara(name)),
-      "replaced-naras": () =>
+      wrapSoul: () => accept(""),
+      previewRename: (name) => accept(inspectedNara(name)),
+      listReplacedNaras: () =>
         accept([
           {
             ...inspectedNara("mellow-fern-020"),
@@ -107,9 +105,11 @@ export const createFakeHost = (first: HostState): FakeHost => {
   };
 
   /** Commands without an answer here succeed and do nothing. */
-  const answer = async ({ name, input }: CommandCall): Promise<Outcome<unknown>> => {
-    const handle = answers()[name] as ((input: unknown) => Outcome<unknown>) | undefined;
-    return handle?.(input) ?? accept(undefined);
+  const answer = async (name: string, input: unknown): Promise<Outcome<unknown>> => {
+    const run = answers()[name as keyof FakeCommands];
+    return run === undefined
+      ? accept(undefined)
+      : Reflect.apply(run, undefined, input as unknown[]);
   };
 
   return {
@@ -123,7 +123,9 @@ export const createFakeHost = (first: HostState): FakeHost => {
     },
     post(message) {
       if (message.type !== "command") return;
-      void answer(message).then((result) => send({ type: "result", id: message.id, result }));
+      void answer(message.name, message.input).then((result) =>
+        send({ type: "result", id: message.id, result }),
+      );
     },
     sendDelta(delta) {
       seq += 1;
@@ -138,7 +140,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
   };
 };
 
-const inspectedNara = (name: string): CommandResults["inspect-soul"] => {
+const inspectedNara = (name: string): CommandResults["inspectSoul"] => {
   const { id, aura, personality } = sampleLooks(name.length);
   return { name, id, aura, personality, bondValid: true, same: false };
 };

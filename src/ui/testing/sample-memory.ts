@@ -1,5 +1,5 @@
 /** Made-up answers to commands about memories, for the gallery. */
-import { accept } from "../../nara/base/outcome.ts";
+import { accept, type Outcome } from "../../nara/base/outcome.ts";
 import type {
   Belief,
   BeliefView,
@@ -10,20 +10,24 @@ import type {
   TimelineEntry,
 } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
-import type { CommandHandlers } from "../../worker/host/commands.ts";
+import type { CommandInputs, CommandName, CommandResults } from "../../worker/protocol.ts";
+
+export type FakeCommands = {
+  readonly [Name in CommandName]?: (...args: CommandInputs[Name]) => Outcome<CommandResults[Name]>;
+};
 
 const newestAtMs = 1_795_000_000_000;
 
 export const memoryAnswers = (view: NaraView) =>
   ({
-    recall: (query) => accept(samplePage(query, view)),
-    event: ({ id }) => {
+    recallEvents: (query) => accept(samplePage(query, view)),
+    explainEvent: (id) => {
       const entry = view.timeline.find((one) => one.id === id);
       return accept(entry === undefined ? null : sampleEvent(entry));
     },
-    beliefs: ({ name }) => accept(sampleBeliefs(name)),
-    "export-events": () => accept({ dump: new Blob(["{}\n"]), events: 1 }),
-    "import-events": () =>
+    explainBeliefs: (name) => accept(sampleBeliefs(name)),
+    exportEvents: () => accept({ dump: new Blob(["{}\n"]), events: 1 }),
+    importEvents: () =>
       accept({
         lines: 1210,
         events: 1207,
@@ -32,7 +36,7 @@ export const memoryAnswers = (view: NaraView) =>
         remembered: 1090,
         refused: { duplicate: 96, invalid_signature: 21 },
       }),
-  }) satisfies Partial<CommandHandlers>;
+  }) satisfies FakeCommands;
 
 const sampleEvent = (entry: TimelineEntry): EventView => ({
   ...entry,

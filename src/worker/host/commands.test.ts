@@ -3,13 +3,15 @@ import { accept, refuse } from "../../nara/base/outcome.ts";
 import { english } from "../../nara/base/texts.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
 import { createIdleNara } from "../../nara/testing/idle-nara.ts";
-import { isHostCommand } from "../parse-to-host.ts";
 import { accepted, ask, createTestHost, visit } from "../testing/test-host.ts";
+import { createHostCommands } from "./commands.ts";
 
 test("no command of the host hides one of a service", () => {
   const ofServices = [...createIdleNara().runtime.commands.keys()];
   expect(ofServices).toContain("play");
-  expect(ofServices.filter(isHostCommand)).toEqual([]);
+  // Declaring the commands calls nothing of the runner.
+  const ofHost = createHostCommands({} as never, {} as never);
+  expect(ofServices.filter((name) => name in ofHost)).toEqual([]);
 });
 
 test("a command that neither the host nor a service has is refused", async () => {
@@ -34,8 +36,8 @@ test.each([
       .at(-1)
       ?.change({ sync: { ...sync, isEnabled: true, syncedAtMs: undefined }, plant: { steps } });
     const { soulText: soul, name } = mintIdentity(new Uint8Array(32).fill(7));
-    expect(await ask(host, page, "sign-in", { soul, name })).toEqual(accept(undefined));
-    expect(await ask(host, page, "replaced-naras", {})).toHaveProperty("value.length", replaced);
+    expect(await ask(host, page, "signIn", [{ soul, name }])).toEqual(accept(undefined));
+    expect(await ask(host, page, "listReplacedNaras", [])).toHaveProperty("value.length", replaced);
   },
 );
 
@@ -58,58 +60,48 @@ test("the answer to a game has its result, or says why there was none", async ()
 test("checkpoints are listed, and a refused proposal says why", async () => {
   const host = createTestHost();
   const page = await visit(host);
-  const told = await ask(host, page, "checkpoints", { name: "fox" });
+  const told = await ask(host, page, "listCheckpoints", ["fox"]);
   expect(told).toMatchObject({ ok: true, value: [{ id: "of fox" }] });
-  expect(await ask(host, page, "checkpoints", { name: "nobody" })).toEqual(accept([]));
+  expect(await ask(host, page, "listCheckpoints", ["nobody"])).toEqual(accept([]));
   const refused = refuse("A vote needs 6 neighbours online (currently 0). Try again later.");
-  expect(await ask(host, page, "propose-checkpoint", {})).toEqual(refused);
+  expect(await ask(host, page, "proposeCheckpoint", [])).toEqual(refused);
 });
 
 test("a postcard is sent, or the refusal says why not", async () => {
   const host = createTestHost();
   const page = await visit(host);
-  expect(await ask(host, page, "send-postcard", { message: "hello" })).toMatchObject({ ok: true });
-  expect(await ask(host, page, "send-postcard", { message: "" })).toEqual(
-    refuse("there is nothing on it"),
-  );
-  const tooLong = { message: "x".repeat(5000) };
-  expect((await ask(host, page, "send-postcard", tooLong)).ok).toBe(false);
+  expect(await ask(host, page, "queuePostcard", ["hello"])).toMatchObject({ ok: true });
+  expect(await ask(host, page, "queuePostcard", [""])).toEqual(refuse("there is nothing on it"));
+  const tooLong = "x".repeat(5000);
+  expect((await ask(host, page, "queuePostcard", [tooLong])).ok).toBe(false);
 });
 
 test("a note is written and read, and a refusal says why nobody keeps it", async () => {
   const host = createTestHost();
   const page = await visit(host);
-  const none = accept({ note: null, earlier: null });
-  expect(await ask(host, page, "read-note", {})).toEqual(none);
-  expect(await ask(host, page, "write-note", { text: "hello" })).toEqual(accepted);
-  expect(await ask(host, page, "read-note", {})).toMatchObject({
+  const none = accept({ note: undefined, earlier: undefined });
+  expect(await ask(host, page, "readNote", [])).toEqual(none);
+  expect(await ask(host, page, "writeNote", ["hello"])).toEqual(accepted);
+  expect(await ask(host, page, "readNote", [])).toMatchObject({
     value: { note: { text: "hello" } },
   });
-  expect(await ask(host, page, "write-note", { text: "alone" })).toEqual(refuse("nobody is here"));
-  const tooLong = { text: "x".repeat(8193) };
-  expect((await ask(host, page, "write-note", tooLong)).ok).toBe(false);
+  expect(await ask(host, page, "writeNote", ["alone"])).toEqual(refuse("nobody is here"));
 });
 
 test("a page of remembered events must not have the length 0", async () => {
   const host = createTestHost();
   const query = { kinds: [], name: "", words: "", cursor: "", limit: 0 };
-  expect((await ask(host, await visit(host), "recall", query)).ok).toBe(false);
+  expect((await ask(host, await visit(host), "recallEvents", [query])).ok).toBe(false);
 });
 
-test("memories can be read while a slow command runs", async () => {
+test("a command of a service waits for earlier changes, and goes to the nara that runs then", async () => {
   const host = createTestHost();
   const page = await visit(host);
-  host.naras.first().hang();
-  page.send({ type: "command", id: 1, name: "start-anew", input: {} });
-  const query = { kinds: [], name: "", words: "", cursor: "", limit: 50 };
-  page.send({ type: "command", id: 2, name: "recall", input: query });
-  page.send({ type: "command", id: 3, name: "beliefs", input: { name: "fox", agoMs: 0 } });
-  await host.pass(1);
-  const results = page.received.filter(({ type }) => type === "result");
-  expect(results).toMatchObject([
-    { id: 2, result: { ok: true, value: { cursor: "second", total: 2 } } },
-    { id: 3, result: { ok: true, value: [{ total: 3 }] } },
-  ]);
+  await ask(host, page, "writeNote", ["of the first nara"]);
+  page.send({ type: "command", id: 1, name: "startAnew", input: [] });
+  expect(await ask(host, page, "readNote", [])).toEqual(
+    accept({ note: undefined, earlier: undefined }),
+  );
 });
 
 test("commands that change the nara run one after the other", async () => {
@@ -117,7 +109,7 @@ test("commands that change the nara run one after the other", async () => {
   const page = await visit(host);
   const names = ["a1", "b2", "c3"];
   names.forEach((name, at) => {
-    page.send({ type: "command", id: at, name: "rename", input: { name } });
+    page.send({ type: "command", id: at, name: "rename", input: [name] });
   });
   await host.pass(100);
   expect(host.naras.running().map((nara) => nara.identity.name)).toEqual(["c3"]);

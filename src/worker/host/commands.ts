@@ -1,4 +1,10 @@
-/** How the host carries out each command of a page (commands.ts). */
+/**
+ * The commands that only a host can carry out, because they concern which soul runs or what is stored on
+ * this device. They are declared like those of services, and one dispatcher runs both kinds.
+ */
+
+import * as v from "valibot";
+import { maxDumpBytes } from "../../nara/base/limits.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { auraOf } from "../../nara/identity/aura.ts";
@@ -9,75 +15,136 @@ import {
   renamedIdentity,
 } from "../../nara/identity/identity.ts";
 import { unwrapSoul, wrapSoul } from "../../nara/identity/seal.ts";
+import { checkedCommands, command, shortText } from "../../nara/runtime/service-api.ts";
+import type { ServiceCommands } from "../../nara/services/service-list.ts";
 import { parseSnapshot } from "../../nara/services/user-data/backup.ts";
-import type { Details } from "../../nara/view/details.ts";
-import type {
-  CommandInputs,
-  CommandName,
-  CommandResults,
-  HostCommandName,
-  InspectedSoul,
-} from "../commands.ts";
+import type { MemoryQuery, NaraLooks } from "../../nara/view/view.ts";
+import { wholeNumber } from "../base/whole-number.ts";
 import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
-import { isHostCommand } from "../parse-to-host.ts";
 import { exportEvents, importEvents } from "../storage/event-files.ts";
-import { isSameIdentity, recentlyReplaced } from "../storage/soul-store.ts";
-import { copyForRename, summariseUserData } from "../storage/stored-user-data.ts";
+import { settingChange } from "../storage/settings.ts";
+import {
+  isSameIdentity,
+  type NamedSoul,
+  namedSoulOf,
+  recentlyReplaced,
+} from "../storage/soul-store.ts";
+import {
+  copyForRename,
+  type StoredUserDataDeps,
+  summariseUserData,
+} from "../storage/stored-user-data.ts";
 import type { NaraRunner, NaraRunnerParts } from "./nara-runner.ts";
-import { filterResult } from "./stranger-filter.ts";
 
-type CommandOutcome<Result> = Outcome<Result> | Promise<Outcome<Result>>;
-
-export type CommandHandlers<Names extends CommandName = CommandName> = {
-  readonly [Name in Names]: (input: CommandInputs[Name]) => CommandOutcome<CommandResults[Name]>;
+type HostCommands = ReturnType<typeof createHostCommands>;
+type Commands = ServiceCommands & {
+  readonly [Name in keyof HostCommands]: HostCommands[Name]["run"];
 };
 
-/** @returns a function that carries out a command with the input from `parseToHost` */
-export function createCommandHandler(
-  runner: NaraRunner,
-  parts: Pick<
-    NaraRunnerParts,
-    "clock" | "random" | "storage" | "store" | "texts" | "maker" | "log"
-  >,
-): (name: string, input: unknown) => CommandOutcome<unknown> {
-  const { clock, random, store, texts } = parts;
+export type CommandName = keyof Commands;
+/** The arguments of each command. */
+export type CommandInputs = { readonly [Name in CommandName]: Parameters<Commands[Name]> };
+/** The result of each command, unless it is refused. */
+export type CommandResults = {
+  readonly [Name in CommandName]: Extract<
+    Awaited<ReturnType<Commands[Name]>>,
+    { ok: true }
+  >["value"];
+};
 
-  /** For commands that change which nara runs, or its settings. They run one after the other. */
-  const inTurn =
-    <Input, Result>(work: (input: Input) => Promise<Outcome<Result>>) =>
-    async (input: Input): Promise<Outcome<Result>> => {
-      const answer = await runner.inTurn(() => work(input));
-      return answer ?? refuse(texts().host.error);
-    };
+export interface InspectedSoul extends Pick<NaraLooks, "name" | "id" | "aura" | "personality"> {
+  readonly bondValid: boolean;
+  /** It is the soul of the present nara. */
+  readonly same: boolean;
+}
 
-  /** For commands that need a running nara. They run immediately. */
-  const atOnce =
-    <Input, Result>(work: (nara: HostedNara, input: Input) => CommandOutcome<Result>) =>
-    async (input: Input): Promise<Outcome<Result>> => {
-      const nara = runner.nara();
-      return nara.ok ? work(nara.value, input) : nara;
-    };
+export interface ReplacedNara extends InspectedSoul {
+  /** "" for none. */
+  readonly nickname: string;
+  readonly friendCount: number;
+  readonly replacedAtMs: number;
+  /** It does not expire. */
+  readonly isPinned?: boolean;
+}
 
-  /** The same, but after all earlier changes. Later commands do not wait for it. */
-  const afterChanges =
-    <Input, Result>(work: (nara: HostedNara, input: Input) => CommandOutcome<Result>) =>
-    async (input: Input): Promise<Outcome<Result>> => {
-      await runner.inTurn(async () => {});
-      return atOnce(work)(input);
-    };
+const soulSchema = v.object({ soul: shortText, name: shortText });
+/** `name` "" stands for the name that the soul itself generates. `userData` is from `exportUserData`. */
+const backupSchema = v.object({ ...soulSchema.entries, userData: v.optional(v.string()) });
+type Backup = v.InferOutput<typeof backupSchema>;
 
-  /** For what the person does to others now. It must not seem to succeed, or blame a neighbour. */
-  const whileConnected = async <Result>(nara: HostedNara, work: () => CommandOutcome<Result>) => {
+/** One event a line, as JSON. */
+export const eventFileSchema = v.pipe(
+  v.blob("choose a file with memories"),
+  v.check(
+    ({ size }) => size <= maxDumpBytes,
+    `a file with memories can have at most ${maxDumpBytes >> 20} MB`,
+  ),
+);
+
+type CommandDeps = StoredUserDataDeps & Pick<NaraRunnerParts, "random">;
+type MaybeAsync<Result> = Outcome<Result> | Promise<Outcome<Result>>;
+
+/** Returns a function that runs a command of the host or of a service, with unchecked arguments. */
+export function createDispatcher(runner: NaraRunner, deps: CommandDeps) {
+  const { texts } = deps;
+  const hostCommands = checkedCommands(
+    [{ commands: createHostCommands(runner, deps) }],
+    texts,
+    () => false,
+  );
+
+  /** For what the user does to others now. It must not seem to succeed, or blame a neighbour. */
+  const whileConnected = async (nara: HostedNara, run: () => MaybeAsync<unknown>) => {
     const notConnected = refuse(texts().refusals.notConnected);
     if (!(await nara.reachesOthers())) return notConnected;
-    const result = await work();
+    const result = await run();
     // The connection may have died meanwhile.
     return result.ok || (await nara.reachesOthers()) ? result : notConnected;
   };
 
-  const fromDetails = <Input, Result>(
-    read: (details: Details, input: Input) => Result | Promise<Result>,
-  ) => atOnce(async ({ recall }, input: Input) => accept(await read(recall.details, input)));
+  return (name: string, args: unknown): Promise<Outcome<unknown>> =>
+    hostCommands.get(name)?.run(args) ??
+    withNara(runner, (nara) => {
+      const found = nara.commands.get(name);
+      if (found === undefined) return refuse(`There is no command “${name}”.`);
+      return found.sends ? whileConnected(nara, () => found.run(args)) : found.run(args);
+    });
+}
+
+/** Uses the nara that runs after all earlier changes. Later commands do not wait for this one. */
+async function withNara<Result>(
+  runner: NaraRunner,
+  use: (nara: HostedNara) => MaybeAsync<Result>,
+): Promise<Outcome<Result>> {
+  await runner.inTurn(async () => {});
+  const nara = runner.nara();
+  return nara.ok ? use(nara.value) : nara;
+}
+
+export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
+  const { clock, random, store, texts } = deps;
+
+  /** Commands that read or change the soul or the settings run in the runner's serial queue. */
+  const queued = <Args extends readonly unknown[], Result>(
+    takes: Parameters<typeof command<Args, Result>>[0]["takes"],
+    run: (...args: Args) => MaybeAsync<Result>,
+  ) =>
+    command<Args, Result>({
+      takes,
+      sends: false,
+      run: async (...args) =>
+        (await runner.inTurn(async () => run(...args))) ?? refuse(texts().host.error),
+    });
+
+  const onNara = <Args extends readonly unknown[], Result>(
+    takes: Parameters<typeof command<Args, Result>>[0]["takes"],
+    run: (nara: HostedNara, ...args: Args) => MaybeAsync<Result>,
+  ) =>
+    command<Args, Result>({
+      takes,
+      sends: false,
+      run: (...args) => withNara(runner, (nara) => run(nara, ...args)),
+    });
 
   const describeSoul = (identity: Identity): InspectedSoul => {
     const { name, id, personality, bondValid } = identity;
@@ -100,14 +167,10 @@ export function createCommandHandler(
       : next;
   };
 
-  const validateBackup = async ({ soul, name, userData }: CommandInputs["import-soul"]) => {
+  const validateBackup = async ({ soul, name, userData }: Backup) => {
     const identity = identityOf({ soul: soul.trim(), name: name.trim() }, texts());
     if (!identity.ok || userData === undefined) return identity;
-    const parsed = parseSnapshot(
-      userData,
-      (await parts.maker).publicKeyOf(identity.value),
-      texts(),
-    );
+    const parsed = parseSnapshot(userData, (await deps.maker).publicKeyOf(identity.value), texts());
     return parsed.ok ? identity : parsed;
   };
 
@@ -119,57 +182,62 @@ export function createCommandHandler(
       return [{ ...replaced, identity: identity.value }];
     });
 
-  const handlers: CommandHandlers<HostCommandName> = {
-    "preview-rename": inTurn(async ({ name }) => {
+  return {
+    /** Says how the nara would look under another name, and changes nothing. */
+    previewRename: queued([shortText], (name: string) => {
       const next = renamed(name);
       return next.ok ? accept(describeSoul(next.value)) : next;
     }),
-    rename: inTurn(async ({ name }) => {
+    /** Starts over under another name, with another key. */
+    rename: queued([shortText], async (name: string) => {
       const [present, next] = [runner.identity(), renamed(name)];
       if (!present.ok) return present;
       if (!next.ok) return next;
-      const copied = await copyForRename(parts, present.value, next.value);
+      const copied = await copyForRename(deps, present.value, next.value);
       const changed = copied.ok ? await runner.changeIdentity(next.value) : copied;
       const nara = runner.nara();
       // Choosing a name starts sync. If this write fails, the state of the storage says so.
       if (changed.ok && nara.ok) await nara.value.addCookieKey();
       return changed;
     }),
-    "export-soul": inTurn(async () => {
+    exportSoul: queued([], () => {
       const present = runner.identity();
-      if (!present.ok) return present;
-      return accept({ soul: present.value.soulText, name: present.value.name });
+      return present.ok ? accept(namedSoulOf(present.value)) : present;
     }),
-    "store-again": async () => accept(await parts.storage.storeAgain()),
-    "inspect-soul": inTurn(async (backup) => {
+    /** Says what importing a soul would do, and changes nothing. */
+    inspectSoul: queued([backupSchema], async (backup: Backup) => {
       const identity = await validateBackup(backup);
       return identity.ok ? accept(describeSoul(identity.value)) : identity;
     }),
-    "import-soul": inTurn(async (backup) => {
+    /** Replaces the stored soul, and merges the user data of its backup. */
+    importSoul: queued([backupSchema], async (backup: Backup) => {
       const next = await validateBackup(backup);
       const changed = next.ok ? await runner.changeIdentity(next.value) : next;
       if (!changed.ok || backup.userData === undefined) return changed;
       const nara = runner.nara();
       return nara.ok ? nara.value.importUserData(backup.userData) : nara;
     }),
-    "sign-in": inTurn(async (soul) => {
+    /** Replaces the stored soul too, but an empty newborn is discarded and cannot be brought back. */
+    signIn: queued([soulSchema], (soul: NamedSoul) => {
       const next = identityOf(soul, texts());
       return next.ok ? runner.changeIdentity(next.value, { discardsNewborn: true }) : next;
     }),
-    "start-anew": inTurn(() => runner.changeIdentity(mintIdentity(random.bytes(32)))),
-    "replaced-naras": inTurn(async () =>
-      accept(
-        await Promise.all(
-          (await replacedNaras()).map(async ({ identity, replacedAtMs, isPinned }) => ({
-            ...describeSoul(identity),
-            ...(await summariseUserData(parts, identity)),
-            replacedAtMs,
-            ...(isPinned && { isPinned }),
-          })),
-        ),
-      ),
-    ),
-    "bring-back-replaced": inTurn(async ({ id }) => {
+    /** Mints a new soul in place of the stored one. */
+    startAnew: queued([], () => runner.changeIdentity(mintIdentity(random.bytes(32)))),
+    /** The naras that were replaced in the last day, the newest one first. */
+    listReplacedNaras: queued([], async (): Promise<Outcome<readonly ReplacedNara[]>> => {
+      const described = (await replacedNaras()).map(
+        async ({ identity, replacedAtMs, isPinned }) => ({
+          ...describeSoul(identity),
+          ...(await summariseUserData(deps, identity)),
+          replacedAtMs,
+          ...(isPinned && { isPinned }),
+        }),
+      );
+      return accept(await Promise.all(described));
+    }),
+    /** Brings back one of them, or the newest one without an id. The present nara joins the replaced ones. */
+    bringBackReplaced: queued([v.optional(shortText)], async (id: string | undefined) => {
       const replaced = (await replacedNaras()).find(
         ({ identity }) => id === undefined || identity.id === id,
       );
@@ -178,67 +246,80 @@ export function createCommandHandler(
         continuation: { settings: replaced.settings },
       });
     }),
-    "use-here": inTurn(runner.useHere),
-    "sign-out": inTurn(runner.signOut),
-    erase: inTurn(runner.erase),
-    "go-to-village": inTurn(({ village }) => runner.goToVillage(village)),
-    "wrap-soul": inTurn(async ({ key }) => {
+    /** Encrypts the soul for another device that knows the link code. */
+    wrapSoul: queued([shortText], (key: string) => {
       const present = runner.identity();
       return present.ok ? accept(wrapSoul(present.value, key, random)) : present;
     }),
-    "unwrap-soul": inTurn(async ({ key, wrappedSoul }) => {
+    /** Decrypts a soul with a link code or a recovery key, and changes nothing. */
+    unwrapSoul: queued([shortText, shortText], (key: string, wrappedSoul: string) => {
       const identity = unwrapSoul(wrappedSoul, key, random);
       if (identity === undefined) return refuse(texts().host.badWrappedSoul);
       return accept({ ...describeSoul(identity), soul: identity.soulText });
     }),
-    "change-setting": inTurn(runner.changeSetting),
+    useHere: queued([], runner.useHere),
+    signOut: queued([], runner.signOut),
+    erase: queued([], runner.erase),
+    goToVillage: queued([shortText], runner.goToVillage),
+    changeSetting: queued([settingChange], runner.changeSetting),
 
-    "write-note": afterChanges(({ stash }, { text }) => stash.write(text)),
-    "read-note": afterChanges(({ stash }) =>
-      accept({ note: stash.note() ?? null, earlier: stash.earlier() ?? null }),
-    ),
-    "send-postcard": afterChanges((nara, { message }) => {
-      const state = runner.state();
-      const isReadOnly = state.status === "running" && state.view.preferences.readOnly;
-      return isReadOnly ? refuse(texts().refusals.readOnly) : nara.outbox.send(message);
+    /** Stores the nara after the browser has deleted it. The state of the host says whether that worked. */
+    storeAgain: command({
+      takes: [],
+      sends: false,
+      run: async () => accept(await deps.storage.storeAgain()),
     }),
-    "discard-postcard": afterChanges((nara, { message }) => nara.outbox.discard(message)),
-    "propose-checkpoint": afterChanges((nara) => whileConnected(nara, nara.checkpoints.ask)),
-    "export-events": afterChanges(async (nara) => {
+    /** Puts a postcard into the outbox, or sends a failed one again. */
+    queuePostcard: onNara([shortText], (nara, message: string) =>
+      nara.view().preferences.readOnly
+        ? refuse(texts().refusals.readOnly)
+        : nara.outbox.send(message),
+    ),
+    discardPostcard: onNara([shortText], (nara, message: string) => nara.outbox.discard(message)),
+    /** What the nara knew at the end of the last visit; null if there was none. */
+    readLastVisit: onNara([], async (nara) => accept(await nara.visits.last())),
+    /** A file with the events that may leave this host. A guest on a website exports only its own. */
+    exportEvents: onNara([], async (nara) => {
       const events = nara.memories();
       return accept({ dump: await exportEvents(events, clock), events: events.length });
     }),
-    "import-events": afterChanges(async (nara, { dump }) => {
-      const stillRuns = (): boolean => {
-        const running = runner.nara();
-        return running.ok && running.value === nara;
-      };
-      return importEvents(dump, nara, stillRuns, texts());
-    }),
-
-    "last-visit": afterChanges(async ({ visits }) => accept(await visits.last())),
-
-    checkpoints: fromDetails((details, { name }) => details.checkpoints(name)),
-    recall: fromDetails((details, query) => details.page(query)),
-    event: fromDetails((details, { id }) => details.event(id) ?? null),
-    beliefs: fromDetails((details, { name, agoMs }) => details.beliefs(name, agoMs)),
-    acquaintance: fromDetails((details, { name }) => details.acquaintance(name)),
-    life: fromDetails((details, { name }) => details.life(name)),
-    distances: fromDetails((details) => details.distances()),
-    clout: fromDetails((details) => details.clout()),
-  };
-
-  const askService = (name: string) =>
-    afterChanges((nara, args: unknown) => {
-      const command = nara.commands.get(name);
-      if (command === undefined) return refuse(`There is no command “${name}”.`);
-      return command.sends ? whileConnected(nara, () => command.run(args)) : command.run(args);
-    });
-
-  return async (name, input) => {
-    const result = await (isHostCommand(name) ? handlers[name] : askService(name))(input as never);
-    const nara = runner.nara();
-    if (!result.ok || !nara.ok) return result;
-    return accept(filterResult(name, result.value, nara.value.strangers));
+    /** Remembers the events of such a file, or of one that the reference's backup tool wrote. */
+    importEvents: onNara([eventFileSchema], (nara, dump: Blob) =>
+      importEvents(dump, nara, () => runner.isRunning(nara), texts()),
+    ),
+    //TEMP
+    writeNote: onNara([v.string()], ({ stash }, text: string) => stash.write(text)),
+    readNote: onNara([], ({ stash }) => accept({ note: stash.note(), earlier: stash.earlier() })),
+    proposeCheckpoint: onNara([], (nara) => nara.checkpoints.ask()),
+    listCheckpoints: onNara([shortText], ({ recall }, name: string) =>
+      accept(recall.details.checkpoints(name)),
+    ),
+    recallEvents: onNara(
+      [
+        v.object({
+          kinds: v.array(shortText),
+          name: shortText,
+          words: shortText,
+          jokeKeys: v.optional(v.array(shortText)),
+          cursor: shortText,
+          limit: wholeNumber(1),
+        }),
+      ],
+      ({ recall }, query: MemoryQuery) => accept(recall.details.page(query)),
+    ),
+    explainEvent: onNara([shortText], ({ recall }, id: string) =>
+      accept(recall.details.event(id) ?? null),
+    ),
+    explainBeliefs: onNara([shortText, wholeNumber(0)], ({ recall }, name: string, agoMs: number) =>
+      accept(recall.details.beliefs(name, agoMs)),
+    ),
+    describeAcquaintance: onNara([shortText], async ({ recall }, name: string) =>
+      accept(await recall.details.acquaintance(name)),
+    ),
+    describeLife: onNara([shortText], ({ recall }, name: string) =>
+      accept(recall.details.life(name)),
+    ),
+    describeClout: onNara([], async ({ recall }) => accept(await recall.details.clout())),
+    listDistances: onNara([], ({ recall }) => accept(recall.details.distances())),
   };
 }

@@ -27,7 +27,7 @@ async function visitIn(language: Language, host: TestHost): Promise<TestPage> {
 }
 
 const refusalFor = (page: TestPage, host: TestHost) =>
-  ask(host, page, "inspect-soul", { soul: "", name: "" });
+  ask(host, page, "inspectSoul", [{ soul: "", name: "" }]);
 
 test("a Spanish page gets refusals in Spanish, and a later English one in English", async () => {
   const host = createTestHost();

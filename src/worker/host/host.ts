@@ -1,6 +1,7 @@
 /**
  * Connects pages to one nara. It works the same in a SharedWorker, in the worker of one tab and in
  * tests. Each page gets one snapshot, then at most one delta per frame, and can send commands.
+ * Everything that a page gets passes the stranger filter.
  *
  * | what happens | what the host does |
  * |---|---|
@@ -13,23 +14,26 @@
  * | a page of another build, loaded after the host, says hello | tells its pages to reload, says chau and closes |
  */
 import { bytesToHex } from "@noble/hashes/utils.js";
+import * as v from "valibot";
 import type { ServerTime } from "../../adapters/server-time.ts";
 import { type Language, textsByLanguage } from "../../locales/languages.ts";
-import { refuse } from "../../nara/base/outcome.ts";
+import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
+import { shortText } from "../../nara/runtime/service-api.ts";
 import { mergeDeltas, type NaraViewDelta } from "../../nara/view/view-parts.ts";
-import { parseToHost } from "../parse-to-host.ts";
+import { wholeNumber } from "../base/whole-number.ts";
 import {
   buildId,
-  type CommandName,
+  type HostState,
   hostIsEnding,
   type NaraCopy,
   type PagePort,
   type ToHost,
-} from "../protocol.ts";
-import { createCommandHandler } from "./commands.ts";
+} from "../messaging/messages.ts";
+import { type CommandName, createDispatcher, eventFileSchema } from "./commands.ts";
 import { createNaraRunner, type NaraRunner, type NaraRunnerParts } from "./nara-runner.ts";
+import { filterDelta, filterResult, filterView } from "./stranger-filter.ts";
 
 export interface HostParts extends Omit<NaraRunnerParts, "onState" | "onDelta">, HostLanguage {
   /** How the clock is corrected, if it is. */
@@ -61,6 +65,45 @@ const formCommands: readonly string[] = [
   "unsubscribePush",
 ] satisfies CommandName[];
 
+const messageSchema = v.union([
+  // The hello of another build may look different, but it has these members. Legacy pages send no time.
+  v.object({
+    type: v.literal("hello"),
+    protocol: v.pipe(wholeNumber(), v.notValue(buildId)),
+    loadedAtMs: v.optional(wholeNumber(), 0),
+  }),
+  v.object({
+    type: v.literal("hello"),
+    protocol: wholeNumber(),
+    loadedAtMs: wholeNumber(),
+    pageLock: shortText,
+    outlivesPages: v.boolean(),
+    origin: v.pipe(
+      shortText,
+      v.check((origin) => /^https?:\/\//.test(origin) && URL.canParse(origin)),
+    ),
+    bringsNara: v.boolean(),
+    // It comes from the address, so it may be too long.
+    invitation: v.optional(v.fallback(shortText, "")),
+    language: v.picklist(Object.keys(textsByLanguage) as Language[]),
+    copy: v.optional(
+      v.object({
+        naraId: shortText,
+        life: v.object({
+          startTimeS: wholeNumber(0),
+          restarts: wholeNumber(0),
+          lastRestartS: wholeNumber(0),
+          totalUptimeS: wholeNumber(0),
+        }),
+        memories: eventFileSchema,
+      }),
+    ),
+  }),
+  v.object({ type: v.literal("leaving") }),
+  // The command parses its own arguments.
+  v.object({ type: v.literal("command"), id: wholeNumber(), name: shortText, input: v.unknown() }),
+]);
+
 interface ConnectedPage {
   readonly port: PagePort;
   /** `waiting`: the page gets its snapshot with the next frame. */
@@ -80,10 +123,16 @@ export function createHost(parts: HostParts): Host {
   let cancelClose: Cancel | undefined;
   let outlivesPages = false;
 
+  const filteredState = (): HostState => {
+    const [state, nara] = [runner.state(), runner.nara()];
+    if (state.status !== "running" || !nara.ok) return state;
+    return { ...state, view: filterView(state.view, nara.value.strangers) };
+  };
+
   const sendState = (page: ConnectedPage): void => {
     page.updates = "everything";
     const clockOffsetMs = parts.time?.offsetMs() ?? 0;
-    page.port.post({ type: "state", epoch, seq, state: runner.state(), clockOffsetMs });
+    page.port.post({ type: "state", epoch, seq, state: filteredState(), clockOffsetMs });
   };
 
   const sendFrame = (): void => {
@@ -110,9 +159,9 @@ export function createHost(parts: HostParts): Host {
 
   const runner = createNaraRunner({
     ...parts,
-    onDelta: (delta) => {
+    onDelta: (delta, { strangers }) => {
       if (pages.size === 0) return;
-      pendingDeltas.push(delta);
+      pendingDeltas.push(filterDelta(delta, strangers));
       cancelFrame ??= clock.after(frameMs, sendFrame);
     },
     onState: sendStateToAll,
@@ -124,7 +173,7 @@ export function createHost(parts: HostParts): Host {
   });
   parts.storage.onState(sendStateToAll);
 
-  const handleCommand = createCommandHandler(runner, parts);
+  const dispatch = createDispatcher(runner, parts);
   const copies = createNaraCopies({
     clock,
     runner,
@@ -134,7 +183,7 @@ export function createHost(parts: HostParts): Host {
   /** The nara has the focus while any page has it, in whatever order the pages report. */
   const setFocus = (page: ConnectedPage, hasFocus: boolean) => {
     page.hasFocus = hasFocus;
-    return handleCommand("setFocused", [[...pages].some((other) => other.hasFocus)]);
+    return dispatch("setFocused", [[...pages].some((other) => other.hasFocus)]);
   };
 
   const removePage = (page: ConnectedPage): void => {
@@ -163,17 +212,7 @@ export function createHost(parts: HostParts): Host {
   };
 
   const receiveHello = (page: ConnectedPage, hello: Extract<ToHost, { type: "hello" }>): void => {
-    const isOtherBuild = hello.protocol !== buildId;
-    // Whichever was loaded later has the build that is served now.
-    if (isOtherBuild && hello.loadedAtMs > parts.loadedAtMs) {
-      yieldToBuild(hello.protocol);
-      return;
-    }
     page.port.post({ type: "welcome", protocol: buildId, epoch });
-    if (isOtherBuild) {
-      removePage(page);
-      return;
-    }
     addPage(page);
     outlivesPages = hello.outlivesPages;
     page.stopWatching();
@@ -216,30 +255,32 @@ export function createHost(parts: HostParts): Host {
     try {
       const result = await (name === "setFocused" && Array.isArray(input)
         ? setFocus(page, input[0] === true)
-        : handleCommand(name, input));
+        : dispatch(name, input));
       if (formCommands.includes(name)) sendStateToAll();
-      page.port.post({ type: "result", id, result });
+      const nara = runner.nara();
+      const filtered =
+        result.ok && nara.ok
+          ? accept(filterResult(name, result.value, nara.value.strangers))
+          : result;
+      page.port.post({ type: "result", id, result: filtered });
     } catch (error) {
       page.port.post({ type: "result", id, result: refuse(parts.texts().host.error) });
       parts.log({ level: "warn", service: "host", text: `${name}: ${String(error)}` });
     }
   };
 
-  const receive = (page: ConnectedPage, message: unknown): void => {
-    const parsed = parseToHost(message, buildId, parts.texts());
-    if (parsed === undefined) return;
-    switch (parsed.type) {
-      case "hello":
-        receiveHello(page, parsed);
-        break;
-      case "leaving":
-        removePage(page);
-        break;
-      case "command":
-        void runCommand(page, parsed.id, parsed.name, parsed.input);
-        break;
-      case "bad-command":
-        page.port.post({ type: "result", id: parsed.id, result: refuse(parsed.why) });
+  const receive = (page: ConnectedPage, data: unknown): void => {
+    const parsed = v.safeParse(messageSchema, data);
+    if (!parsed.success) return;
+    const message = parsed.output;
+    if (message.type === "command") void runCommand(page, message.id, message.name, message.input);
+    else if (message.type === "leaving") removePage(page);
+    else if ("origin" in message) receiveHello(page, message);
+    // Of two builds, the one that was loaded later is served now.
+    else if (message.loadedAtMs > parts.loadedAtMs) yieldToBuild(message.protocol);
+    else {
+      page.port.post({ type: "welcome", protocol: buildId, epoch });
+      removePage(page);
     }
   };
 

@@ -22,7 +22,7 @@ const zorroSoul = formatSoul(bindSoul(seed, "zorro"));
 const dayMs = 86_400_000;
 
 async function replacedNaras(host: TestHost, page: TestPage) {
-  const answer = await ask(host, page, "replaced-naras", {});
+  const answer = await ask(host, page, "listReplacedNaras", []);
   return answer.ok ? answer.value : [];
 }
 
@@ -66,12 +66,12 @@ test("a second host of the profile waits, and takes over when the first one ends
   const first = await visit(one);
   const second = await visit(two);
   expect(stateOf(second)).toEqual({ status: "elsewhere", name: "zorro" });
-  expect(await ask(two, second, "rename", { name: "other" })).toEqual({
+  expect(await ask(two, second, "rename", ["other"])).toEqual({
     ok: false,
     refusal: "zorro is open in another tab. Switch to that tab or close it.",
   });
 
-  await ask(one, first, "rename", { name: "diego" });
+  await ask(one, first, "rename", ["diego"]);
   first.send({ type: "leaving" });
   await one.pass(100);
   expect(one.naras.running()).toEqual([]);
@@ -84,7 +84,7 @@ test("a waiting host does not run a soul that was replaced in the meantime", asy
   const [one, two] = [createTestHost(profile), createTestHost(profile)];
   const first = await visit(one);
   const second = await visit(two);
-  await ask(one, first, "import-soul", { soul: zorroSoul, name: "zorro" });
+  await ask(one, first, "importSoul", [{ soul: zorroSoul, name: "zorro" }]);
   await two.pass(100);
   expect(two.naras.all).toEqual([]);
   expect(stateOf(second)).toEqual({ status: "elsewhere", name: "zorro" });
@@ -121,14 +121,14 @@ test.each(corrupt)(
       status: "soul-unreadable",
       why: expect.stringContaining(why),
     });
-    expect(await ask(host, page, "export-soul", {})).toMatchObject({ ok: false });
-    expect(await ask(host, page, "rename", { name: "fox" })).toMatchObject({ ok: false });
-    await ask(host, page, "inspect-soul", { soul: zorroSoul, name: "zorro" });
-    await ask(host, page, "import-soul", { soul: "still no soul", name: "" });
+    expect(await ask(host, page, "exportSoul", [])).toMatchObject({ ok: false });
+    expect(await ask(host, page, "rename", ["fox"])).toMatchObject({ ok: false });
+    await ask(host, page, "inspectSoul", [{ soul: zorroSoul, name: "zorro" }]);
+    await ask(host, page, "importSoul", [{ soul: "still no soul", name: "" }]);
     expect(profile.values.stored.get("soul")).toEqual(stored);
     expect(host.naras.all).toEqual([]);
 
-    expect(await ask(host, page, "start-anew", {})).toEqual(accepted);
+    expect(await ask(host, page, "startAnew", [])).toEqual(accepted);
     expect(stateOf(page)).toMatchObject({ status: "running" });
     expect(profile.values.stored.get("soul")).not.toEqual(stored);
   },
@@ -142,7 +142,7 @@ test("no nara is created for a person who brings one, until the person wants a n
   await host.pass(20);
   expect(stateOf(page)).toEqual({ status: "no-nara", reason: "requested" });
   expect(profile.values.stored.has("soul")).toBe(false);
-  expect(await ask(host, page, "start-anew", {})).toEqual(accepted);
+  expect(await ask(host, page, "startAnew", [])).toEqual(accepted);
   expect(stateOf(page)).toMatchObject({ status: "running" });
   expect(host.naras.all).toHaveLength(1);
   expect(await replacedNames(host, page)).toEqual([]);
@@ -160,7 +160,7 @@ test("an imported soul replaces an unreadable one", async () => {
   const host = createTestHost(createProfile({ soul: "garbage" }));
   const page = await visit(host);
   expect(stateOf(page)).toMatchObject({ stored: "garbage" });
-  await ask(host, page, "import-soul", { soul: zorroSoul, name: "zorro" });
+  await ask(host, page, "importSoul", [{ soul: zorroSoul, name: "zorro" }]);
   expect(stateOf(page)).toMatchObject({ status: "running", view: { me: { name: "zorro" } } });
 });
 
@@ -169,9 +169,9 @@ test("of two tabs that show an unreadable soul, the second choice does not undo 
   const [one, two] = [createTestHost(profile), createTestHost(profile)];
   const first = await visit(one);
   const second = await visit(two);
-  await ask(one, first, "start-anew", {});
+  await ask(one, first, "startAnew", []);
   const kept = profile.values.stored.get("soul");
-  expect(await ask(two, second, "start-anew", {})).toMatchObject({ ok: false });
+  expect(await ask(two, second, "startAnew", [])).toMatchObject({ ok: false });
   expect(profile.values.stored.get("soul")).toEqual(kept);
   expect(stateOf(second)).toMatchObject({ status: "elsewhere" });
 });
@@ -186,7 +186,7 @@ test("no nara is born over a damaged database until the person wants one, which 
     why: expect.stringContaining("Can't read"),
   });
   expect(host.naras.all).toEqual([]);
-  await ask(host, page, "start-anew", {});
+  await ask(host, page, "startAnew", []);
   expect(stateOf(page)).toMatchObject({ status: "running", storage: "damaged" });
 });
 
@@ -194,7 +194,7 @@ test("renaming makes a new seed and bond, and says chau under the old name", asy
   const profile = createProfile({ soul: { soul: zorroSoul, name: "zorro" } });
   const host = createTestHost(profile);
   const page = await visit(host);
-  expect(await ask(host, page, "rename", { name: "diego" })).toEqual(accepted);
+  expect(await ask(host, page, "rename", ["diego"])).toEqual(accepted);
   const [before, after] = host.naras.all;
   expect(before!.calls).toEqual(["start", "stop"]);
   expect(after!.identity).toMatchObject({ name: "diego", bondValid: true });
@@ -220,7 +220,7 @@ test.each([
 ])("“%s” is refused as a new name, and named", async (name) => {
   const host = createTestHost();
   const page = await visit(host);
-  const answer = await ask(host, page, "rename", { name });
+  const answer = await ask(host, page, "rename", [name]);
   expect(answer).toMatchObject({ ok: false, refusal: expect.stringContaining(`“${name}”`) });
   expect(host.naras.all).toHaveLength(1);
 });
@@ -231,14 +231,14 @@ test("the name of a neighbour is refused as a new name, but not one's own earlie
   const neighbour = { ...sampleNeighbour(1, 0), name: "diego" };
   host.naras.first().change({ neighbours: new Map([["diego", neighbour]]) });
   const refused = refuse("A neighbour is already called diego. Choose another name.");
-  expect(await ask(host, page, "preview-rename", { name: "diego" })).toEqual(refused);
-  expect(await ask(host, page, "rename", { name: "diego" })).toEqual(refused);
+  expect(await ask(host, page, "previewRename", ["diego"])).toEqual(refused);
+  expect(await ask(host, page, "rename", ["diego"])).toEqual(refused);
 
   const { id } = host.naras.first().identity;
-  expect(await ask(host, page, "rename", { name: "fox" })).toEqual(accepted);
+  expect(await ask(host, page, "rename", ["fox"])).toEqual(accepted);
   const earlier = { ...neighbour, name: "zorro", id };
   host.naras.running()[0]!.change({ neighbours: new Map([["zorro", earlier]]) });
-  expect(await ask(host, page, "rename", { name: "zorro" })).toEqual(accepted);
+  expect(await ask(host, page, "rename", ["zorro"])).toEqual(accepted);
 });
 
 test("for a day, a replaced nara can be brought back, and then the other one too", async () => {
@@ -246,13 +246,13 @@ test("for a day, a replaced nara can be brought back, and then the other one too
   const host = createTestHost(profile);
   const page = await visit(host);
   expect(await replacedNames(host, page)).toEqual([]);
-  const preview = await ask(host, page, "preview-rename", { name: "diego" });
-  await ask(host, page, "rename", { name: "diego" });
+  const preview = await ask(host, page, "previewRename", ["diego"]);
+  await ask(host, page, "rename", ["diego"]);
   expect(host.naras.running()[0]!.identity).toMatchObject({
     id: preview.ok ? preview.value.id : "",
   });
   expect(await replacedNames(host, page)).toEqual(["zorro"]);
-  expect(await ask(host, page, "bring-back-replaced", {})).toEqual(accepted);
+  expect(await ask(host, page, "bringBackReplaced", [undefined])).toEqual(accepted);
   expect(profile.values.stored.get("soul")).toEqual({ soul: zorroSoul, name: "zorro" });
   expect(host.naras.running().map(({ identity }) => identity.name)).toEqual(["zorro"]);
   expect(await replacedNames(host, page)).toEqual(["diego"]);
@@ -261,17 +261,17 @@ test("for a day, a replaced nara can be brought back, and then the other one too
 test("each replaced nara is kept for a day after it was replaced, the newest one first", async () => {
   const host = createTestHost(createProfile({ soul: { soul: zorroSoul, name: "zorro" } }));
   const page = await visit(host);
-  await ask(host, page, "rename", { name: "diego" });
+  await ask(host, page, "rename", ["diego"]);
   const [zorro] = await replacedNaras(host, page);
   await host.pass(dayMs / 2);
-  await ask(host, page, "rename", { name: "fox" });
+  await ask(host, page, "rename", ["fox"]);
   expect(await replacedNames(host, page)).toEqual(["diego", "zorro"]);
 
-  expect(await ask(host, page, "bring-back-replaced", { id: zorro!.id })).toEqual(accepted);
+  expect(await ask(host, page, "bringBackReplaced", [zorro!.id])).toEqual(accepted);
   expect(host.naras.running().map(({ identity }) => identity.name)).toEqual(["zorro"]);
   expect(await replacedNames(host, page)).toEqual(["fox", "diego"]);
   await host.pass(dayMs / 4);
-  await ask(host, page, "rename", { name: "fox" });
+  await ask(host, page, "rename", ["fox"]);
   expect(await replacedNames(host, page)).toEqual(["zorro", "diego"]);
   await host.pass((dayMs * 3) / 4);
   expect(await replacedNames(host, page)).toEqual(["zorro"]);
@@ -280,15 +280,15 @@ test("each replaced nara is kept for a day after it was replaced, the newest one
 test("a nara is not replaced if an older replaced one would be lost", async () => {
   const host = createTestHost(createProfile({ soul: { soul: zorroSoul, name: "zorro" } }));
   const page = await visit(host);
-  for (let count = 0; count < 50; count++) await ask(host, page, "start-anew", {});
+  for (let count = 0; count < 50; count++) await ask(host, page, "startAnew", []);
   const replaced = await replacedNaras(host, page);
   expect([replaced.length, replaced.at(-1)?.name]).toEqual([50, "zorro"]);
-  expect(await ask(host, page, "start-anew", {})).toMatchObject({
+  expect(await ask(host, page, "startAnew", [])).toMatchObject({
     refusal: expect.stringContaining("replaced 50 naras"),
   });
   expect(await replacedNaras(host, page)).toEqual(replaced);
   const { id } = replaced.at(-1)!;
-  expect(await ask(host, page, "bring-back-replaced", { id })).toEqual(accepted);
+  expect(await ask(host, page, "bringBackReplaced", [id])).toEqual(accepted);
 });
 
 test("a nara that an earlier version of the page replaced can be brought back", async () => {
@@ -303,16 +303,16 @@ test("after a day, a replaced soul is deleted", async () => {
   const profile = createProfile({ soul: { soul: zorroSoul, name: "zorro" } });
   const host = createTestHost(profile);
   const page = await visit(host);
-  await ask(host, page, "rename", { name: "diego" });
+  await ask(host, page, "rename", ["diego"]);
   await host.pass(dayMs);
-  expect(await ask(host, page, "bring-back-replaced", {})).toMatchObject({ ok: false });
+  expect(await ask(host, page, "bringBackReplaced", [undefined])).toMatchObject({ ok: false });
   expect(profile.values.stored.get("replaced soul")).toEqual([]);
 });
 
 test("renaming to the present name changes nothing", async () => {
   const host = createTestHost(createProfile({ soul: { soul: zorroSoul, name: "zorro" } }));
   const page = await visit(host);
-  expect(await ask(host, page, "rename", { name: "zorro" })).toMatchObject({ ok: true });
+  expect(await ask(host, page, "rename", ["zorro"])).toMatchObject({ ok: true });
   expect(host.naras.all).toHaveLength(1);
 });
 
@@ -325,28 +325,28 @@ test("a page learns that its soul was deleted when it says hello again", async (
   page.send(hello);
   await host.pass(20);
   expect(stateOf(page)).toMatchObject({ status: "running", storage: "cleared" });
-  await ask(host, page, "store-again", {});
+  await ask(host, page, "storeAgain", []);
   expect(stateOf(page)).toMatchObject({ storage: "working" });
   expect(profile.values.stored.get("soul")).toEqual(soul);
 });
 
 test("a soul is exported and imported again, also with white space around it", async () => {
   const origin = createTestHost(createProfile({ soul: { soul: zorroSoul, name: "zorro" } }));
-  const exported = await ask(origin, await visit(origin), "export-soul", {});
+  const exported = await ask(origin, await visit(origin), "exportSoul", []);
   expect(exported).toEqual({ ok: true, value: { soul: zorroSoul, name: "zorro" } });
 
   const host = createTestHost();
   const page = await visit(host);
   const before = host.naras.first();
   const soul = ` ${zorroSoul}\n`;
-  expect(await ask(host, page, "inspect-soul", { soul, name: "zorro" })).toMatchObject({
+  expect(await ask(host, page, "inspectSoul", [{ soul, name: "zorro" }])).toMatchObject({
     value: { name: "zorro", bondValid: true, same: false },
   });
   expect(host.naras.all).toEqual([before]);
-  await ask(host, page, "import-soul", { soul, name: "zorro" });
+  await ask(host, page, "importSoul", [{ soul, name: "zorro" }]);
   expect(host.naras.running().map((nara) => nara.identity.name)).toEqual(["zorro"]);
   expect(before.calls).toEqual(["start", "stop"]);
-  expect(await ask(host, page, "inspect-soul", { soul, name: "zorro" })).toMatchObject({
+  expect(await ask(host, page, "inspectSoul", [{ soul, name: "zorro" }])).toMatchObject({
     value: { same: true },
   });
 });
@@ -354,9 +354,9 @@ test("a soul is exported and imported again, also with white space around it", a
 test("a soul can be imported under another name, and the broken bond is reported", async () => {
   const host = createTestHost();
   const page = await visit(host);
-  const inspected = await ask(host, page, "inspect-soul", { soul: zorroSoul, name: "diego" });
+  const inspected = await ask(host, page, "inspectSoul", [{ soul: zorroSoul, name: "diego" }]);
   expect(inspected).toMatchObject({ value: { name: "diego", bondValid: false } });
-  const unnamed = await ask(host, page, "inspect-soul", { soul: zorroSoul, name: "" });
+  const unnamed = await ask(host, page, "inspectSoul", [{ soul: zorroSoul, name: "" }]);
   expect(unnamed).toMatchObject({
     value: { bondValid: false, name: expect.stringMatching(/^\w+-\w+-\d{3}$/) },
   });
@@ -366,7 +366,7 @@ test("a name that only the reference gives is accepted with the soul that was ma
   const host = createTestHost();
   const page = await visit(host);
   const soul = formatSoul(bindSoul(seed, "El_Zorro"));
-  expect(await ask(host, page, "import-soul", { soul, name: "El_Zorro" })).toMatchObject({
+  expect(await ask(host, page, "importSoul", [{ soul, name: "El_Zorro" }])).toMatchObject({
     ok: true,
   });
   expect(host.naras.running()[0]!.identity.name).toBe("El_Zorro");
@@ -375,7 +375,7 @@ test("a name that only the reference gives is accepted with the soul that was ma
 test("refusals never contain a soul", async () => {
   const host = createTestHost();
   const page = await visit(host);
-  const answer = await ask(host, page, "import-soul", { soul: `${zorroSoul}0`, name: "" });
+  const answer = await ask(host, page, "importSoul", [{ soul: `${zorroSoul}0`, name: "" }]);
   expect(answer).toMatchObject({ ok: false });
   expect(JSON.stringify(answer)).not.toContain(zorroSoul.slice(0, 8));
 });
@@ -383,7 +383,7 @@ test("refusals never contain a soul", async () => {
 test("when the last page closes during a change, no nara runs afterwards", async () => {
   const host = createTestHost();
   const page = await visit(host);
-  page.send({ type: "command", id: 1, name: "start-anew", input: {} });
+  page.send({ type: "command", id: 1, name: "startAnew", input: [] });
   page.send({ type: "leaving" });
   await host.pass(10_000);
   expect(host.naras.running()).toEqual([]);
@@ -395,7 +395,7 @@ test("a nara that does not stop in time does not delay the next one", async () =
   const host = createTestHost();
   const page = await visit(host);
   host.naras.first().hang();
-  page.send({ type: "command", id: 1, name: "start-anew", input: {} });
+  page.send({ type: "command", id: 1, name: "startAnew", input: [] });
   await host.pass(2900);
   expect(host.naras.all).toHaveLength(1);
   await host.pass(200);
@@ -419,7 +419,7 @@ test("a nara that was opened on another device rests here, until the person brin
   expect(await ask(host, page, "play", ["bob", "rock"])).toMatchObject({
     refusal: "zorro is open on another device. Choose “Use here” first.",
   });
-  expect(await ask(host, page, "use-here", {})).toEqual(accepted);
+  expect(await ask(host, page, "useHere", [])).toEqual(accepted);
   expect(stateOf(page)).toMatchObject({ status: "running" });
   expect(host.naras.running().map((nara) => nara.life())).toEqual([host.naras.first().life()]);
 });
@@ -429,7 +429,7 @@ test("a nara visits the readers of a website, and has its memories again when it
   const page = await visit(host);
   const { hosted, memories } = host.naras.first();
   await hosted.remember([newSyncEvent("social", 1n, { type: "tease", actor: "alice" })]);
-  const goTo = (village: string) => askAndWait(host, page, "go-to-village", { village });
+  const goTo = (village: string) => askAndWait(host, page, "goToVillage", [village]);
   expect(await goTo("blog.example")).toEqual(accepted);
   expect(stateOf(page)).toMatchObject({ status: "running", village: "blog.example" });
   const [visiting] = host.naras.running();
@@ -453,7 +453,7 @@ test("a nara visits the readers of a website, and has its memories again when it
 test("a nara whose name somebody chose cannot visit a website, because no one would see it", async () => {
   const host = createTestHost(createProfile({ soul: { soul: zorroSoul, name: "zorro" } }));
   const page = await visit(host);
-  expect(await ask(host, page, "go-to-village", { village: "blog.example" })).toMatchObject({
+  expect(await ask(host, page, "goToVillage", ["blog.example"])).toMatchObject({
     refusal: expect.stringContaining("no one would see zorro"),
   });
   expect(host.naras.running()).toEqual([host.naras.first()]);
@@ -488,10 +488,10 @@ test("another device can unwrap a soul only with the right code", async () => {
     createTestHost(createProfile({ soul: { soul: zorroSoul, name: "zorro" } })),
     createTestHost(),
   ];
-  const wrapped = await ask(from, await visit(from), "wrap-soul", { key: "right" });
+  const wrapped = await ask(from, await visit(from), "wrapSoul", ["right"]);
   if (!wrapped.ok) throw new Error(wrapped.refusal);
   const page = await visit(to);
-  const unwrap = (key: string) => ask(to, page, "unwrap-soul", { key, wrappedSoul: wrapped.value });
+  const unwrap = (key: string) => ask(to, page, "unwrapSoul", [key, wrapped.value]);
   expect(await unwrap("wrong")).toMatchObject({ ok: false });
   expect(await unwrap("right")).toMatchObject({
     value: { soul: zorroSoul, name: "zorro", same: false },

@@ -23,7 +23,12 @@ import {
   type NaraMaker,
   startSettings,
 } from "../hosted-nara/hosted-nara.ts";
-import { type HostState, isEmptyNewborn, type NaraCopy, type ToHost } from "../protocol.ts";
+import {
+  type HostState,
+  isEmptyNewborn,
+  type NaraCopy,
+  type ToHost,
+} from "../messaging/messages.ts";
 import { exportEvents, importEvents } from "../storage/event-files.ts";
 import type { RecoveryCookie, RestoreError } from "../storage/recovery-cookie.ts";
 import type { SettingChange, Settings } from "../storage/settings.ts";
@@ -38,7 +43,6 @@ import {
 } from "../storage/soul-store.ts";
 import type { HostStorage, StorageState } from "../storage/storage.ts";
 import { deleteUserData, migrateDevice } from "../storage/stored-user-data.ts";
-import { filterDelta, filterView } from "./stranger-filter.ts";
 
 export interface NaraRunnerParts {
   /** See worker-names.ts. */
@@ -57,7 +61,7 @@ export interface NaraRunnerParts {
   readonly deviceGib: number | undefined;
   /** Called when the status changed, a setting or the outbox changed, or another nara runs. */
   onState(): void;
-  onDelta(delta: NaraViewDelta): void;
+  onDelta(delta: NaraViewDelta, nara: HostedNara): void;
 }
 
 export interface NaraRunner {
@@ -72,6 +76,7 @@ export interface NaraRunner {
   stop(): Promise<void>;
   /** The nara that runs here. The refusal says why there is none. */
   nara(): Outcome<HostedNara>;
+  isRunning(nara: HostedNara): boolean;
   /** The identity of the nara that runs here or in another host. The refusal says why there is none. */
   identity(): Outcome<Identity>;
   /** Runs the work after all earlier work. Undefined if it threw an error, which is in the log. */
@@ -268,7 +273,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     // Deletes replaced souls that nobody wanted back.
     void recentlyReplaced(store, msOf(clock.nowNs()));
     const watches = [
-      nara.watch((delta) => parts.onDelta(filterDelta(delta, nara.strangers))),
+      nara.watch((delta) => parts.onDelta(delta, nara)),
       nara.strangers.onChange(parts.onState),
       nara.outbox.onChange(parts.onState),
       cookie.follow(nara),
@@ -536,6 +541,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     nara: () => (phase.is === "running" ? accept(phase.nara) : refuse(whyNoNara(phase, texts()))),
     identity: () =>
       "identity" in phase ? accept(phase.identity) : refuse(whyNoNara(phase, texts())),
+    isRunning,
     inTurn: queue.run,
     changeIdentity,
     useHere,
@@ -573,7 +579,7 @@ function stateOf(phase: Phase, storage: StorageState, restoredId: string | undef
       return {
         status: "running",
         outbox: phase.nara.outbox.postcards(),
-        view: filterView(phase.nara.view(), phase.nara.strangers),
+        view: phase.nara.view(),
         settings: phase.settings,
         storage,
         isRestored: phase.identity.id === restoredId,

@@ -26,8 +26,8 @@ import type {
   TimelineEntry,
 } from "../../nara/view/view.ts";
 import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
-import type { CommandName, CommandResults } from "../commands.ts";
 import type { Strangers } from "../hosted-nara/strangers.ts";
+import type { CommandName, CommandResults } from "./commands.ts";
 
 type Rules = Omit<Strangers, "onChange">;
 
@@ -105,36 +105,36 @@ const partFilters: {
 /** These results are about the user's own naras, about friends or about a nara that the user named, or are exports. */
 type UnfilteredCommand =
   | "acceptInvitation"
-  | "acquaintance"
+  | "describeAcquaintance"
   | "addCookieKey"
   | "addLinkKey"
   | "addPasskey"
   | "answerPostcard"
   | "conversationWith"
-  | "export-events"
-  | "export-soul"
+  | "exportEvents"
+  | "exportSoul"
   | "exportUserData"
   | "greetFriend"
   | "historyWith"
-  | "import-events"
-  | "inspect-soul"
+  | "importEvents"
+  | "inspectSoul"
   | "invite"
   | "listDreams"
   | "markRead"
   | "play"
   | "playWithFriend"
-  | "preview-rename"
-  | "read-note"
+  | "previewRename"
+  | "readNote"
   | "removeFriend"
-  | "replaced-naras"
+  | "listReplacedNaras"
   | "report"
   | "sendDream"
   | "sendPostcard"
   | "setFocused"
   | "tease"
-  | "unwrap-soul"
+  | "unwrapSoul"
   | "wave"
-  | "wrap-soul"
+  | "wrapSoul"
   | "writeLetter";
 
 type CommandWithResult = {
@@ -144,19 +144,19 @@ type CommandWithResult = {
 const resultFilters: {
   readonly [Name in Exclude<CommandWithResult, UnfilteredCommand>]: Filter<CommandResults[Name]>;
 } = {
-  checkpoints: maskNames,
-  life: maskNames,
-  distances: dropHidden,
-  recall: (page, strangers) => ({ ...page, entries: filterEntries(page.entries, strangers) }),
-  event(event, strangers) {
+  listCheckpoints: maskNames,
+  describeLife: maskNames,
+  listDistances: dropHidden,
+  recallEvents: (page, strangers) => ({ ...page, entries: filterEntries(page.entries, strangers) }),
+  explainEvent(event, strangers) {
     const [shown] = event ? filterEntries([event], strangers) : [];
     if (shown === undefined) return null;
     const source = strangers.isStrangerName(shown.author) ? "" : shown.source;
     return maskNames({ ...shown, source }, strangers);
   },
-  beliefs: (beliefs, strangers) =>
+  explainBeliefs: (beliefs, strangers) =>
     beliefs.map((belief) => ({ ...belief, reasons: filterEntries(belief.reasons, strangers) })),
-  clout: (clout, strangers) => ({
+  describeClout: (clout, strangers) => ({
     ...clout,
     opinionsOfMe: dropHidden(clout.opinionsOfMe, strangers),
     steps: dropHidden(clout.steps, strangers).map((step) => ({
@@ -164,7 +164,7 @@ const resultFilters: {
       changes: step.changes.filter(({ names }) => !names.some((name) => isHidden(name, strangers))),
     })),
   }),
-  "last-visit": (visit, strangers) =>
+  readLastVisit: (visit, strangers) =>
     visit && {
       ...visit,
       neighbours: dropHidden(visit.neighbours, strangers),

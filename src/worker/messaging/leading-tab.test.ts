@@ -2,9 +2,9 @@
 import { expect, test, vi } from "vitest";
 import { newSyncEvent } from "../../nara/events/sync-event.ts";
 import { createHostLink, type HostLink } from "../page/host-link.ts";
-import type { HostState } from "../protocol.ts";
 import { createProfile } from "../testing/test-host.ts";
 import { createTestTabs } from "../testing/test-tabs.ts";
+import type { HostState } from "./messages.ts";
 
 test("when the leading tab closes, the next one continues the nara without a chau", async () => {
   const { openTab, host } = setUp();
@@ -91,7 +91,7 @@ test("a nara does not get the memories of another one", async () => {
   const [first] = [await openTab(), await openTab()];
   await host.naras.first().hosted.remember([tease(1)]);
   await host.pass(60_000);
-  first.link.post({ type: "command", id: 1, name: "start-anew", input: {} });
+  first.link.post({ type: "command", id: 1, name: "startAnew", input: [] });
   await host.pass(100);
   first.link.leave();
   await host.pass(100);

@@ -8,8 +8,7 @@
  */
 import type { Cancel } from "../../nara/base/ports.ts";
 import type { Locks } from "../base/locks.ts";
-import type { WorkerPort } from "../page/host-link.ts";
-import type { PagePort, ToHost, ToLink } from "../protocol.ts";
+import type { PagePort, ToHost, ToLink, WorkerPort } from "./messages.ts";
 
 export interface LeadingTabParts {
   /** See worker-names.ts. */

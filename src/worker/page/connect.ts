@@ -8,9 +8,9 @@ import {
   openBroadcastChannel,
   openLeadingTabWorker,
 } from "../messaging/leading-tab.ts";
-import type { ToHost, ToLink } from "../protocol.ts";
+import type { ToHost, ToLink, WorkerPort } from "../messaging/messages.ts";
 import { reloadForUpdate } from "./app-updates.ts";
-import { createHostLink, type HostLink, type WorkerPort } from "./host-link.ts";
+import { createHostLink, type HostLink } from "./host-link.ts";
 
 export type { HostTrouble } from "./host-link.ts";
 

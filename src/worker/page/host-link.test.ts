@@ -1,8 +1,15 @@
 import { expect, test, vi } from "vitest";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
-import { buildId, hostIsEnding, type ToHost, type ToLink, type ToPage } from "../protocol.ts";
+import {
+  buildId,
+  hostIsEnding,
+  type ToHost,
+  type ToLink,
+  type ToPage,
+  type WorkerPort,
+} from "../messaging/messages.ts";
 import { createMemoryLocks } from "../testing/memory-locks.ts";
-import { createHostLink, type HostTrouble, type WorkerPort } from "./host-link.ts";
+import { createHostLink, type HostTrouble } from "./host-link.ts";
 
 const welcome: ToPage = { type: "welcome", protocol: buildId, epoch: "e1" };
 
@@ -54,7 +61,7 @@ test("messages are passed on in both directions", async () => {
   page.workers[0]?.tell(welcome);
   page.workers[0]?.tell(result);
   expect(page.heard).toEqual([welcome, result]);
-  page.link.post({ type: "command", id: 1, name: "export-soul", input: {} });
+  page.link.post({ type: "command", id: 1, name: "exportSoul", input: [] });
   expect(page.workers[0]?.said.at(-1)).toMatchObject({ type: "command", id: 1 });
 });
 

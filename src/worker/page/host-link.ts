@@ -13,18 +13,8 @@ import {
   type ToHost,
   type ToLink,
   type ToPage,
-} from "../protocol.ts";
-
-/** The connection to a worker, shared or dedicated. */
-export interface WorkerPort {
-  /** The worker runs on for a while after its last page has closed. */
-  readonly outlivesPages: boolean;
-  post(message: ToHost): void;
-  onMessage(listener: (message: ToLink) => void): void;
-  /** Called when the script of the worker cannot be loaded or run. */
-  onError(listener: () => void): void;
-  close(): void;
-}
+  type WorkerPort,
+} from "../messaging/messages.ts";
 
 /** Why the nara does not answer. */
 export interface HostTrouble {

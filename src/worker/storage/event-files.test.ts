@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { Outcome } from "../../nara/base/outcome.ts";
 import { newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { dumpLines } from "../../nara/sync/dump.ts";
-import type { CommandInputs, CommandName, CommandResults } from "../commands.ts";
+import type { CommandInputs, CommandName, CommandResults } from "../host/commands.ts";
 import {
   createProfile,
   createTestHost,
@@ -22,16 +22,16 @@ test("events are exported to a file, one in each line, and imported in another b
   const [there, here] = [createTestHost(), createTestHost()];
   const events = Array.from({ length: 1200 }, (_, at) => tease(at));
   const from = await visit(there);
-  await ask(there, from, "import-events", { dump: dumpOf(events) });
+  await ask(there, from, "importEvents", [dumpOf(events)]);
 
-  const exported = await ask(there, from, "export-events", {});
+  const exported = await ask(there, from, "exportEvents", []);
   if (!exported.ok) throw new Error(exported.refusal);
   const { dump, events: count } = exported.value;
   expect(count).toBe(1200);
   expect(await dump.text()).toBe([...dumpLines(events)].join(""));
 
   const to = await visit(here);
-  expect(await ask(here, to, "import-events", { dump })).toMatchObject({
+  expect(await ask(here, to, "importEvents", [dump])).toMatchObject({
     value: { lines: 1200, remembered: 1200, refused: {}, bad: {} },
   });
   expect(here.naras.first().memories).toEqual(events);
@@ -40,16 +40,16 @@ test("events are exported to a file, one in each line, and imported in another b
 test("invalid lines and known events are counted, and the other events are remembered", async () => {
   const host = createTestHost();
   const page = await visit(host);
-  await ask(host, page, "import-events", { dump: dumpOf([tease(0)]) });
+  await ask(host, page, "importEvents", [dumpOf([tease(0)])]);
   const dump = dumpOf([tease(0), tease(1)], "nonsense\n");
-  expect(await ask(host, page, "import-events", { dump })).toMatchObject({
+  expect(await ask(host, page, "importEvents", [dump])).toMatchObject({
     value: { remembered: 1, refused: { duplicate: 1 }, firstBad: [{ line: 3 }] },
   });
 });
 
 test("a nara without memories exports an empty file", async () => {
   const host = createTestHost();
-  const result = await ask(host, await visit(host), "export-events", {});
+  const result = await ask(host, await visit(host), "exportEvents", []);
   expect(result).toMatchObject({ ok: true, value: { events: 0 } });
 });
 
@@ -59,7 +59,7 @@ test("characters stay whole where the file is split into chunks", async () => {
   const events = Array.from({ length: 2000 }, (_, at) =>
     newSyncEvent("social", BigInt(at + 1), { type: "tease", actor: "río", target: "日本語🦊" }),
   );
-  await ask(host, page, "import-events", { dump: dumpOf(events) });
+  await ask(host, page, "importEvents", [dumpOf(events)]);
   expect(host.naras.first().memories).toEqual(events);
 });
 
@@ -68,14 +68,14 @@ test("an import needs a file and a running nara", async () => {
   const page = await visit(host);
   for (const noFile of ["text", null, { size: 1 }]) {
     const dump = noFile as Blob;
-    expect(await ask(host, page, "import-events", { dump })).toMatchObject({
+    expect(await ask(host, page, "importEvents", [dump])).toMatchObject({
       refusal: expect.stringContaining("invalid or too large"),
     });
   }
   const unreadable = createTestHost(createProfile({ soul: "garbage" }));
   const lost = await visit(unreadable);
-  for (const name of ["export-events", "import-events"] as const) {
-    expect(await ask(unreadable, lost, name, { dump: new Blob([]) })).toMatchObject({
+  for (const name of ["exportEvents", "importEvents"] as const) {
+    expect(await ask(unreadable, lost, name, [new Blob([])])).toMatchObject({
       refusal: expect.stringContaining("don't have a nara yet"),
     });
   }
@@ -85,8 +85,8 @@ test("an import ends when another nara replaces the present one", async () => {
   const host = createTestHost();
   const page = await visit(host);
   const [result] = await Promise.all([
-    ask(host, page, "import-events", { dump: longDump }),
-    ask(host, page, "start-anew", {}),
+    ask(host, page, "importEvents", [longDump]),
+    ask(host, page, "startAnew", []),
   ]);
   expect(result).toMatchObject({
     refusal: expect.stringContaining("The import didn't finish"),
@@ -98,8 +98,8 @@ test("other commands do not wait for the import of a long file", async () => {
   const host = createTestHost();
   const page = await visit(host);
   await Promise.all([
-    ask(host, page, "import-events", { dump: longDump }),
-    ask(host, page, "export-soul", {}),
+    ask(host, page, "importEvents", [longDump]),
+    ask(host, page, "exportSoul", []),
   ]);
   expect(page.received.filter(({ type }) => type === "result")).toMatchObject([
     { result: { value: { soul: expect.any(String) } } },

@@ -86,7 +86,7 @@ test("the cookie exists while sync is active, and a failed request is retried", 
 
 test("the cookie follows the current nara", async () => {
   const { browser, host, page, enterSync } = await open({ cookie: aliceKey });
-  await ask(host, page, "rename", { name: "zorro" });
+  await ask(host, page, "rename", ["zorro"]);
   expect(browser.cookie).toBeUndefined();
   await enterSync("synced");
   expect(browser.cookie).toBe("cookie key of zorro");
@@ -94,9 +94,9 @@ test("the cookie follows the current nara", async () => {
 
 test("signing out deletes the cookie, the push subscription and all data, including replaced souls", async () => {
   const { browser, host, page, enterSync } = await open();
-  await ask(host, page, "rename", { name: "zorro" });
+  await ask(host, page, "rename", ["zorro"]);
   await enterSync("synced");
-  expect(await ask(host, page, "sign-out", {})).toEqual(accepted);
+  expect(await ask(host, page, "signOut", [])).toEqual(accepted);
   await host.pass(60_000);
   expect([browser.cookie, host.values.stored.size]).toEqual([undefined, 0]);
   expect(host.naras.all.at(-1)?.calls).toEqual(["start", "unsubscribe", "stop"]);
@@ -106,7 +106,7 @@ test("signing out deletes the cookie, the push subscription and all data, includ
 test("signing out fails and changes nothing if the cookie cannot be deleted", async () => {
   const { browser, host, page } = await open({ cookie: aliceKey });
   browser.failure = "offline";
-  expect(await ask(host, page, "sign-out", {})).toMatchObject({
+  expect(await ask(host, page, "signOut", [])).toMatchObject({
     refusal: expect.stringContaining("need to be online"),
   });
   expect(host.naras.first().calls).toEqual(["start"]);
@@ -116,7 +116,7 @@ test("signing out fails and changes nothing if the cookie cannot be deleted", as
 test("signing out fails if the database cannot be cleared", async () => {
   const { host, page } = await open();
   host.values.failWith("broken");
-  expect(await ask(host, page, "sign-out", {})).toMatchObject({
+  expect(await ask(host, page, "signOut", [])).toMatchObject({
     refusal: expect.stringContaining("Couldn't remove"),
   });
   expect(stateOf(page)?.status).toBe("running");
@@ -124,7 +124,7 @@ test("signing out fails if the database cannot be cleared", async () => {
 
 test("erasing deletes the cookie and all data of the device", async () => {
   const { browser, host, page } = await open({ cookie: aliceKey });
-  expect(await ask(host, page, "erase", {})).toEqual(accepted);
+  expect(await ask(host, page, "erase", [])).toEqual(accepted);
   expect(host.naras.first().calls).toEqual(["start", "erase"]);
   expect([browser.cookie, host.values.stored.size]).toEqual([undefined, 0]);
   expect(stateOf(page)?.status).toBe("no-nara");
@@ -137,7 +137,7 @@ test.each([
 ] as const)("the nara stays if the server does not erase it: %o", async (server) => {
   const { browser, host, page } = await open({ cookie: aliceKey });
   Object.assign(host.naras.first().server, server);
-  expect(await ask(host, page, "erase", {})).toMatchObject({
+  expect(await ask(host, page, "erase", [])).toMatchObject({
     refusal: expect.stringContaining(server.message),
   });
   expect(host.naras.running().map(({ identity }) => identity.id)).toEqual([alice.id]);
@@ -151,7 +151,7 @@ test("a blocked user who wants to erase their nara is told whom to ask", async (
   const reason = blockedReason("help@example.org");
   const plaza = { address: "", reason, sinceMs: 0, nextTryAtMs: 0 };
   nara.change({ plaza: { ...plaza, state: "offline" } });
-  expect(await ask(host, page, "erase", {})).toMatchObject({
+  expect(await ask(host, page, "erase", [])).toMatchObject({
     refusal: expect.stringMatching(/blocked you.* help@example.org$/),
   });
 });
@@ -159,7 +159,7 @@ test("a blocked user who wants to erase their nara is told whom to ask", async (
 test("without a server, erasing clears the device", async () => {
   const { host, page } = await open();
   host.naras.first().server.state = "unsupported";
-  expect(await ask(host, page, "erase", {})).toEqual(accepted);
+  expect(await ask(host, page, "erase", [])).toEqual(accepted);
   expect(host.values.stored.size).toBe(0);
 });
 
@@ -175,17 +175,17 @@ test("a device that has learned of an erasure never runs the nara again, and can
   const later = createTestHost(profile);
   const reopened = await visit(later);
   expect([stateOf(reopened)?.status, later.naras.running()]).toEqual(["erased", []]);
-  expect(await ask(later, reopened, "sign-out", {})).toEqual(accepted);
+  expect(await ask(later, reopened, "signOut", [])).toEqual(accepted);
   expect(later.values.stored.size).toBe(0);
 });
 
 test("restoring the backup of an erased nara does not lose the present one", async () => {
   const { host, page } = await open();
   const present = host.naras.first().identity;
-  await ask(host, page, "import-soul", { soul: alice.soulText, name: alice.name });
+  await ask(host, page, "importSoul", [{ soul: alice.soulText, name: alice.name }]);
   host.naras.running()[0]?.eraseElsewhere();
   await host.pass(20);
-  expect(await ask(host, page, "bring-back-replaced", {})).toEqual(accepted);
+  expect(await ask(host, page, "bringBackReplaced", [undefined])).toEqual(accepted);
   expect(host.naras.running().map(({ identity }) => identity.id)).toEqual([present.id]);
   expect(JSON.stringify([...host.values.stored])).not.toContain(alice.soulText);
 });

@@ -10,11 +10,11 @@ import type { Cancel, Clock, Log, Random } from "../../nara/base/ports.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { unwrapSoul } from "../../nara/identity/seal.ts";
+import type { Nara } from "../../nara/nara.ts";
 import type { SyncState, SyncView } from "../../nara/services/user-data/sync.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
 import type { TextResponse } from "../base/own-server.ts";
 import { createWorkQueue } from "../base/work-queue.ts";
-import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
 
 /** `not-found` and `erased`: there is a cookie, but the server has no soul for it. */
 export type RestoreError = "unavailable" | "not-found" | "erased";
@@ -23,7 +23,7 @@ export interface RecoveryCookie {
   /** Returns the nara that the cookie stands for, or undefined if there is no cookie. */
   restore(): Promise<Outcome<Identity | undefined, RestoreError>>;
   /** Sets or renews the cookie once the nara's sync is active, and deletes it when sync is turned off. */
-  follow(nara: Pick<HostedNara, "view" | "watch" | "addCookieKey">): Cancel;
+  follow(nara: Pick<Nara, "view" | "watch" | "addCookieKey">): Cancel;
   /** Deletes the cookie and stops following. Resolves with false if the server cannot be reached. */
   remove(): Promise<boolean>;
 }

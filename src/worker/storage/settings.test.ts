@@ -16,7 +16,7 @@ test("the plaza is that of the page's server until another one is set, and the s
   expect(host.naras.first().settings().plazaUrl).toBe("wss://plaza.example/mqtt");
   const url = "wss://elsewhere.example:9001/mqtt";
   expect(
-    await ask(host, page, "change-setting", { setting: "plazaUrl", value: url }),
+    await ask(host, page, "changeSetting", [{ setting: "plazaUrl", value: url }]),
   ).toMatchObject({ ok: true });
   expect(host.naras.first().calls).toEqual(["start", "stop"]);
   expect(host.naras.running().map((nara) => nara.settings().plazaUrl)).toEqual([url]);
@@ -43,13 +43,15 @@ test("the size of the memory depends on the device until it is chosen, and the c
     mode: "medium",
     maxEvents: 80_000,
   });
-  await ask(host, page, "change-setting", {
-    setting: "plazaUrl",
-    value: "wss://elsewhere.example",
-  });
+  await ask(host, page, "changeSetting", [
+    {
+      setting: "plazaUrl",
+      value: "wss://elsewhere.example",
+    },
+  ]);
 
   const choice = { mode: "custom", maxEvents: 1234 } as const;
-  const told = await ask(host, page, "change-setting", { setting: "memory", value: choice });
+  const told = await ask(host, page, "changeSetting", [{ setting: "memory", value: choice }]);
   expect(told).toEqual(accepted);
   const nara = host.naras.all.at(-1)!;
   expect(nara.settings().memory).toMatchObject({ mode: "custom", maxEvents: 1234 });
@@ -68,12 +70,12 @@ test("the transport mode can change without a restart, and is stored", async () 
   const page = await visit(host);
   expect(host.naras.first().settings().transport).toBe("auto");
   expect(
-    (await ask(host, page, "change-setting", { setting: "transport", value: "gossip" })).ok,
+    (await ask(host, page, "changeSetting", [{ setting: "transport", value: "gossip" }])).ok,
   ).toBe(true);
   expect(host.naras.first().settings().transport).toBe("gossip");
   expect(host.naras.first().calls).toEqual(["start"]);
   const shouting = { setting: "transport", value: "shouting" as "auto" } as const;
-  expect((await ask(host, page, "change-setting", shouting)).ok).toBe(false);
+  expect((await ask(host, page, "changeSetting", [shouting])).ok).toBe(false);
 
   const later = createTestHost(createProfile({ settings: profile.values.stored.get("settings") }));
   await visit(later);
@@ -86,13 +88,13 @@ test("the web API is not public at first, can change without a restart, and is s
   const page = await visit(host);
   expect(host.naras.first().settings().publicWebApi).toBe(false);
   expect(
-    (await ask(host, page, "change-setting", { setting: "publicWebApi", value: true })).ok,
+    (await ask(host, page, "changeSetting", [{ setting: "publicWebApi", value: true }])).ok,
   ).toBe(true);
   expect(host.naras.first().settings().publicWebApi).toBe(true);
   expect(host.naras.first().calls).toEqual(["start"]);
   expect(stateOf(page)).toMatchObject({ settings: { publicWebApi: true } });
   const perhaps = { setting: "publicWebApi", value: "perhaps" as unknown as boolean } as const;
-  expect((await ask(host, page, "change-setting", perhaps)).ok).toBe(false);
+  expect((await ask(host, page, "changeSetting", [perhaps])).ok).toBe(false);
 
   const later = createTestHost(createProfile({ settings: profile.values.stored.get("settings") }));
   await visit(later);
@@ -112,9 +114,9 @@ test("a memory size out of bounds is refused", async () => {
   const page = await visit(host);
   for (const maxEvents of [0, 999, 1_000_001, 1234.5, Number.NaN]) {
     const choice = { mode: "custom", maxEvents } as const;
-    expect((await ask(host, page, "change-setting", { setting: "memory", value: choice })).ok).toBe(
-      false,
-    );
+    expect(
+      (await ask(host, page, "changeSetting", [{ setting: "memory", value: choice }])).ok,
+    ).toBe(false);
   }
   expect(host.naras.first().settings().memory.mode).toBe("short");
 });

@@ -21,7 +21,7 @@ import {
 import { createHostStorage } from "./storage.ts";
 
 const fixture = (name: string): string =>
-  readFileSync(new URL(`../../tests/fixtures/browser-0.2/${name}`, import.meta.url), "utf8");
+  readFileSync(new URL(`../../../tests/fixtures/browser-0.2/${name}`, import.meta.url), "utf8");
 const oldEntries = JSON.parse(fixture("indexed-db.json"));
 // Replaced souls expire after a day.
 oldEntries["replaced soul"][0].replacedAtMs = msOf(createProfile().clock.nowNs());
@@ -82,7 +82,7 @@ test("the data of version 0.2 is in the first view, and replaced naras get their
     /"manners"|"souvenirs"|friends of|note of/,
   );
 
-  await ask(host, page, "bring-back-replaced", {});
+  await ask(host, page, "bringBackReplaced", [undefined]);
   expect(view().preferences).toEqual({ ...openManners, nickname: "Annie", followsTrends: false });
   expect(await ask(host, page, "listSouvenirs", [])).toMatchObject({
     value: [oldEntries.souvenirs[1]],
@@ -113,10 +113,10 @@ test("a rename copies preferences, album and the sync switch, or fails as a whol
   const { host, page, view } = await openBrowser(createProfile(oldEntries));
   await ask(host, page, "setSyncEnabled", [false]);
   vi.spyOn(host.values, "write").mockRejectedValueOnce(new Error("QuotaExceededError"));
-  expect((await ask(host, page, "rename", { name: "quiet-fern" })).ok).toBe(false);
+  expect((await ask(host, page, "rename", ["quiet-fern"])).ok).toBe(false);
   expect(view().me.name).toBe("ana-fern");
 
-  expect(await ask(host, page, "rename", { name: "quiet-fern" })).toEqual(accepted);
+  expect(await ask(host, page, "rename", ["quiet-fern"])).toEqual(accepted);
   expect(view()).toMatchObject({
     preferences: ana,
     sync: { isEnabled: false },
@@ -127,7 +127,7 @@ test("a rename copies preferences, album and the sync switch, or fails as a whol
 
 test("a backup file of version 0.2 is restored", async () => {
   const { host, page } = await openBrowser(createProfile());
-  expect(await ask(host, page, "import-soul", oldBackup)).toEqual(accepted);
+  expect(await ask(host, page, "importSoul", [oldBackup])).toEqual(accepted);
   expect(await ask(host, page, "conversationWith", [friendKey, 9])).toMatchObject(letters);
   expect(await ask(host, page, "exportUserData", [])).toMatchObject({
     value: expect.stringContaining("buy milk"),
@@ -141,8 +141,8 @@ test.each([
 ])("a backup %s is rejected before anything changes", async (_, userData, error) => {
   const { host, page } = await openBrowser(createProfile());
   const before = new Map(host.values.stored);
-  for (const name of ["inspect-soul", "import-soul"] as const)
-    expect(await ask(host, page, name, { ...oldBackup, userData })).toMatchObject({
+  for (const name of ["inspectSoul", "importSoul"] as const)
+    expect(await ask(host, page, name, [{ ...oldBackup, userData }])).toMatchObject({
       refusal: expect.stringMatching(error),
     });
   expect(host.values.stored).toEqual(before);

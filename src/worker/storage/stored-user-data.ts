@@ -11,7 +11,6 @@ import { type Souvenir, souvenirSchema, souvenirs } from "../../nara/services/us
 import { preferences } from "../../nara/services/user-data/preferences.ts";
 import { splitKey, syncSetting } from "../../nara/user-data/records.ts";
 import { createUserData, devicePrefixOf, type UserData } from "../../nara/user-data/user-data.ts";
-import type { NaraMaker } from "../hosted-nara/hosted-nara.ts";
 import { parseSettings } from "./settings.ts";
 import { replacedSoulsKey, type SoulStore, settingsKey } from "./soul-store.ts";
 import { type HostStorage, namedSoul } from "./storage.ts";
@@ -19,7 +18,7 @@ import { type HostStorage, namedSoul } from "./storage.ts";
 export interface StoredUserDataDeps {
   readonly storage: HostStorage;
   readonly store: SoulStore;
-  readonly maker: Promise<Pick<NaraMaker, "publicKeyOf">>;
+  readonly maker: Promise<{ publicKeyOf(identity: Identity): string }>;
   readonly clock: Clock;
   readonly texts: CurrentTexts;
   readonly log: Log;

@@ -1,7 +1,7 @@
 /** Tests that every host must pass: its side of the page protocol. */
 import { describe, expect, test } from "vitest";
 import type { TimelineEntry } from "../../nara/view/view.ts";
-import { buildId, type ToPage } from "../protocol.ts";
+import { buildId, type ToPage } from "../messaging/messages.ts";
 import { hello, type TestHost, type TestPage } from "./test-host.ts";
 
 const helloOfLaterPage = {
@@ -88,9 +88,9 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
       page.send({ ...hello, copy: { naraId: "n", life: {}, memories: "no file" } });
       await host.pass(20);
       expect(page.received).toHaveLength(before);
-      page.send({ type: "command", id: 9, name: "explode", input: {} });
-      page.send({ type: "command", id: 10, name: "toString", input: {} });
-      page.send({ type: "command", id: 11, name: "rename", input: { name: "x".repeat(5000) } });
+      page.send({ type: "command", id: 9, name: "explode", input: [] });
+      page.send({ type: "command", id: 10, name: "toString", input: [] });
+      page.send({ type: "command", id: 11, name: "rename", input: ["x".repeat(5000)] });
       await host.pass(20);
       const refused = page.received
         .slice(before)
@@ -170,8 +170,8 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
         const asking = await settled(host);
         const other = await settled(host);
         const before = other.received.length;
-        asking.send({ type: "command", id: 7, name: "export-soul", input: {} });
-        asking.send({ type: "command", id: 8, name: "rename", input: { name: "Not A Name" } });
+        asking.send({ type: "command", id: 7, name: "exportSoul", input: [] });
+        asking.send({ type: "command", id: 8, name: "rename", input: ["Not A Name"] });
         await host.pass(20);
         expect(asking.received.slice(-2)).toMatchObject([
           { type: "result", id: 7, result: { ok: true } },

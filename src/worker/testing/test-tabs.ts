@@ -10,8 +10,7 @@ import {
   connectToOtherTab,
   openLeadingTabWorker,
 } from "../messaging/leading-tab.ts";
-import type { WorkerPort } from "../page/host-link.ts";
-import type { ToHost, ToLink, ToPage } from "../protocol.ts";
+import type { ToHost, ToLink, ToPage, WorkerPort } from "../messaging/messages.ts";
 import { createFakeNaras } from "./fake-naras.ts";
 import { type Agent, createMemoryChannels } from "./memory-channels.ts";
 import { createProfile, createTestHost, isForPage, type TestHost } from "./test-host.ts";

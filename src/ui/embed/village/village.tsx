@@ -59,7 +59,7 @@ export const Village = (props: { readonly name: string; readonly isCount: boolea
       fallback={<p role="status">{client.trouble() ?? texts.starting}</p>}
     >
       <p role="status">{page.catalogue.unreadable.title}</p>
-      <button type="button" onClick={() => void client.ask("start-anew", {})}>
+      <button type="button" onClick={() => void client.ask("startAnew", [])}>
         {page.catalogue.unreadable.confirm}
       </button>
     </Show>
@@ -140,7 +140,7 @@ function createKeptGuest(
 
   const replaceGuest = async (name: string): Promise<void> => {
     stopFollowing();
-    if (!(await answer.waitFor(client.ask("start-anew", {}))).ok) return;
+    if (!(await answer.waitFor(client.ask("startAnew", []))).ok) return;
     flags.set("guest-kept", false);
     answer.show(texts.guestMoved(shortName(name)));
   };

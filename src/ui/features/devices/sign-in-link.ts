@@ -86,14 +86,14 @@ const checksumOf = (values: readonly number[]): number =>
 
 const inGroups = (code: string): string => code.replace(/(.{3})(?=.)/g, "$1 ");
 
-export type UnwrappedNara = CommandResults["unwrap-soul"];
+export type UnwrappedNara = CommandResults["unwrapSoul"];
 type Page = Pick<PageContext, "client" | "catalogue">;
 
 const pollIntervalMs = 1500;
 
 /** Leaves the soul at the server, for the device that knows the link code. */
 export async function sendSoul(page: Page, code: string): Promise<Outcome<void>> {
-  const wrapped = await page.client.ask("wrap-soul", { key: code });
+  const wrapped = await page.client.ask("wrapSoul", [code]);
   if (!wrapped.ok) return wrapped;
   const response = await fetchText(`rendezvous/${idOf(code)}`, "PUT", wrapped.value);
   return response?.status === 201 ? { ok: true, value: undefined } : errorOf(page, response);
@@ -125,7 +125,7 @@ const idOf = (key: string): string => bytesToHex(sha256(utf8ToBytes(key)));
 
 const unwrap = (page: Page, key: string, response: TextResponse | undefined) =>
   response?.status === 200
-    ? page.client.ask("unwrap-soul", { key, wrappedSoul: response.text })
+    ? page.client.ask("unwrapSoul", [key, response.text])
     : errorOf(page, response);
 
 function errorOf({ catalogue }: Page, response: TextResponse | undefined): Outcome<never> {

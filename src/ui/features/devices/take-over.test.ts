@@ -30,7 +30,7 @@ function openPage(first: Host) {
 }
 
 test("a page that is loaded takes over", () => {
-  expect(openPage(replaced).ask).toHaveBeenCalledWith("use-here", {});
+  expect(openPage(replaced).ask).toHaveBeenCalledWith("useHere", []);
 });
 
 test("an open page yields, and takes over when it is resumed", () => {

@@ -30,7 +30,7 @@ export function createTakeOver(
     if (status !== "on-other-device" || !isOpening) return;
     returnedAtMs = undefined;
     // After a failure, the page still offers "Use here".
-    void client.ask("use-here", {});
+    void client.ask("useHere", []);
   };
   const onReturn = (): void => {
     returnedAtMs = client.nowMs();

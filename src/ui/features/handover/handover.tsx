@@ -133,7 +133,7 @@ export const ChooseNara = (props: { readonly arrivedId: string; onDone(): void }
   const answer = createAnswer();
   const arrived = () => replaced()?.filter(({ id }) => id === props.arrivedId);
   const useArrived = async (): Promise<void> => {
-    const result = await answer.waitFor(client.ask("bring-back-replaced", { id: props.arrivedId }));
+    const result = await answer.waitFor(client.ask("bringBackReplaced", [props.arrivedId]));
     if (result.ok) props.onDone();
   };
   return (

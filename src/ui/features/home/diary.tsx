@@ -104,7 +104,7 @@ export const useStories = (): Accessor<readonly ToldStory[]> => {
   const { client, catalogue, names, absence } = usePage();
   const { view } = client;
   const album = useAlbum();
-  const lastVisit = askNara("last-visit", () => ({})).value;
+  const lastVisit = askNara("readLastVisit", () => []).value;
   /** A story stays first after it is marked as read, so that no row moves while the person reads. */
   const unreadIds = new Set<string>();
   return createMemo(() => {

@@ -68,7 +68,7 @@ export const RecoveryOffer = () => {
   const texts = useTexts("devices").offer;
   const { open } = useViews();
   const [isLaterDay] = createResource(async () => {
-    const visit = await client.ask("last-visit", {});
+    const visit = await client.ask("readLastVisit", []);
     const midnightMs = new Date(client.nowMs()).setHours(0, 0, 0, 0);
     return visit.ok && visit.value !== null && visit.value.endedAtMs < midnightMs;
   });

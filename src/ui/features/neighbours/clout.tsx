@@ -18,7 +18,7 @@ const maxFans = 3;
 export const Clout = () => {
   const { client } = usePage();
   const texts = useTexts("clout");
-  const ladder = askNara("clout", () => ({}), {
+  const ladder = askNara("describeClout", () => [], {
     again: () => client.view.clout,
     everyMs: 10_000,
     key: "name",

@@ -177,7 +177,7 @@ const LastVisit = () => {
   const { names, now } = usePage();
   const texts = useTexts("neighbours");
   const { timeAgo } = useTexts("common");
-  const lastVisit = askNara("last-visit", () => ({})).value;
+  const lastVisit = askNara("readLastVisit", () => []).value;
   return (
     <Show when={lastVisit()}>
       {(visit) => (

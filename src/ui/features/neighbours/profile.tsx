@@ -266,7 +266,7 @@ const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean
   const { client, now } = usePage();
   const { view } = client;
   const texts = useTexts("profile");
-  const acquaintance = askNara("acquaintance", () => ({ name: props.name }), {
+  const acquaintance = askNara("describeAcquaintance", () => [props.name], {
     again: () => view.timeline.findLast(({ isMine }) => isMine)?.id,
     everyMs: askEveryMs,
   });
@@ -314,7 +314,7 @@ const YouTwoFriends = (props: { readonly friend: FriendView }) => {
 
 const ItsLife = (props: { readonly name: string }) => {
   const texts = useTexts("life");
-  const life = askNara("life", () => ({ name: props.name }), { everyMs: askEveryMs }).value;
+  const life = askNara("describeLife", () => [props.name], { everyMs: askEveryMs }).value;
   const friend = (name: string) => (
     <Link view="nara" subject={name}>
       <NaraName name={name} />
@@ -357,7 +357,7 @@ const findElsewhere = async (
 ): Promise<FoundNara | undefined> => {
   const onServer = await askServer(name);
   if (onServer !== null) return onServer;
-  const answer = await client.ask("last-visit", {});
+  const answer = await client.ask("readLastVisit", []);
   const visit = answer.ok ? answer.value : null;
   const nara = visit?.neighbours.find((neighbour) => neighbour.name === name);
   return nara && { ...nara, seenAtMs: visit?.endedAtMs };

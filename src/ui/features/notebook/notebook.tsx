@@ -31,7 +31,7 @@ export const Notebook = () => {
   };
 
   const read = async (): Promise<void> => {
-    const result = await client.ask("read-note", {});
+    const result = await client.ask("readNote", []);
     if (!result.ok) return;
     const text = result.value.note?.text ?? "";
     setDraft(updatedDraft(draft(), text, sentText));
@@ -55,7 +55,7 @@ export const Notebook = () => {
     await read();
     if (answer.busy() || excess() > 0) return;
     sentText = shownText();
-    const result = await answer.waitFor(client.ask("write-note", { text: sentText }));
+    const result = await answer.waitFor(client.ask("writeNote", [sentText]));
     // The notebook may be closed by now, and then nothing else would remove the saved draft.
     await read();
     if (result.ok && !isChanged()) answer.show(texts.saved);

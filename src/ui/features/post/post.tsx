@@ -172,17 +172,17 @@ const Kept = (props: { readonly kept: KeptPostcard }) => {
       travelling: texts.sending,
       failed: props.kept.refusal ?? texts.notBack,
     })[props.kept.state];
-  const ask = (name: "send-postcard" | "discard-postcard") => () =>
-    void answer.waitFor(client.ask(name, { message }));
+  const ask = (name: "queuePostcard" | "discardPostcard") => () =>
+    void answer.waitFor(client.ask(name, [message]));
   const buttons = (
     <Show when={!isTravelling()}>
       <p class="buttons">
         <Show when={props.kept.state === "failed"}>
-          <button type="button" onClick={ask("send-postcard")}>
+          <button type="button" onClick={ask("queuePostcard")}>
             {texts.sendAgain}
           </button>
         </Show>
-        <button type="button" onClick={ask("discard-postcard")}>
+        <button type="button" onClick={ask("discardPostcard")}>
           {texts.discard}
         </button>
       </p>

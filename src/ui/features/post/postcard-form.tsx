@@ -42,7 +42,7 @@ export const PostcardForm = () => {
     setHasTriedToSend(true);
     if (messageError(texts, message()) !== undefined || answer.busy()) return;
     const written = message();
-    const result = await answer.waitFor(client.ask("send-postcard", { message: written }));
+    const result = await answer.waitFor(client.ask("queuePostcard", [written]));
     if (!result.ok) return;
     if (message() === written) setMessage("");
     setHasTriedToSend(false);

@@ -246,7 +246,7 @@ export const keepSouvenirs = (): Accessor<string | undefined> => {
     if (!album.ok) return album;
     const ownCards = returnedCards(souvenirsOf(album.value, view.me.id), view.postcards.home);
     const found = [...souvenirsIn(activities(), ownCards, view), ...fromResidents()];
-    const checkpoints = await client.ask("checkpoints", { name: view.me.name });
+    const checkpoints = await client.ask("listCheckpoints", [view.me.name]);
     if (checkpoints.ok) {
       found.push(...checkpoints.value.map((one) => checkpointSouvenir(one, view)));
     }

@@ -13,7 +13,7 @@ import type { PageContext } from "../../base/page-context.ts";
 import type { CommandAnswer } from "../../components/answer.tsx";
 
 export async function saveBackup(page: PageContext, answer: CommandAnswer): Promise<void> {
-  const exported = await answer.waitFor(page.client.ask("export-soul", {}));
+  const exported = await answer.waitFor(page.client.ask("exportSoul", []));
   if (!exported.ok) return;
   // A nara that cannot run still has its soul saved.
   const userData = await page.client.ask("exportUserData", []);
@@ -46,9 +46,9 @@ export const readSoulFile = (fileName: string, text: string): Backup => ({
 /** The naras that were replaced in the last day, the newest one first. */
 export const fetchReplacedNaras = (
   client: NaraClient,
-): Resource<CommandResults["replaced-naras"]> => {
+): Resource<CommandResults["listReplacedNaras"]> => {
   const [replaced] = createResource(async () => {
-    const answer = await client.ask("replaced-naras", {});
+    const answer = await client.ask("listReplacedNaras", []);
     return answer.ok ? answer.value : [];
   });
   return replaced;

@@ -31,7 +31,7 @@ export const ImportSoul = (props: ImportSoulProps) => {
   const page = usePage();
   const texts = useTexts("backup");
   const [entered, setEntered] = createSignal<Backup>({ soul: "", name: "" });
-  const [found, setFound] = createSignal<CommandResults["inspect-soul"]>();
+  const [found, setFound] = createSignal<CommandResults["inspectSoul"]>();
   const answer = createAnswer();
   const edit = (some: Partial<Backup>): void => {
     setEntered({ ...entered(), ...some });
@@ -41,7 +41,7 @@ export const ImportSoul = (props: ImportSoulProps) => {
   const inspect = async (event?: SubmitEvent): Promise<void> => {
     event?.preventDefault();
     if (entered().soul.trim() === "") return answer.show(texts.nothingChosen);
-    const result = await answer.waitFor(page.client.ask("inspect-soul", entered()));
+    const result = await answer.waitFor(page.client.ask("inspectSoul", [entered()]));
     if (result.ok) setFound(result.value);
   };
   const readFile = async (file: File | undefined): Promise<void> => {
@@ -52,7 +52,7 @@ export const ImportSoul = (props: ImportSoulProps) => {
   };
   const restore = async (): Promise<void> => {
     page.flags.set("name-asked", true);
-    if ((await answer.waitFor(page.client.ask("import-soul", entered()))).ok) props.onDone?.();
+    if ((await answer.waitFor(page.client.ask("importSoul", [entered()]))).ok) props.onDone?.();
   };
   return (
     <form onSubmit={inspect}>
@@ -115,7 +115,7 @@ export const StartOver = () => {
   const texts = useTexts("name");
   const [name, setName] = createSignal("");
   const [trouble, setTrouble] = createSignal<string>();
-  const [next, setNext] = createSignal<CommandResults["preview-rename"]>();
+  const [next, setNext] = createSignal<CommandResults["previewRename"]>();
   const answer = createAnswer();
   const edit = (typed: string): void => {
     setName(typed);
@@ -125,13 +125,13 @@ export const StartOver = () => {
   const preview = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     if (setTrouble(nameError(texts, name())) !== undefined) return;
-    const result = await answer.waitFor(client.ask("preview-rename", { name: name() }));
+    const result = await answer.waitFor(client.ask("previewRename", [name()]));
     if (result.ok) setNext(result.value);
   };
   const startOver = async (): Promise<void> => {
     // The home page shows the birth of the new body.
     flags.set("birth-shown", false);
-    const result = await answer.waitFor(client.ask("rename", { name: name() }));
+    const result = await answer.waitFor(client.ask("rename", [name()]));
     if (!result.ok) return void flags.set("birth-shown", true);
     open("home");
   };
@@ -178,7 +178,7 @@ export const ReplacedNaras = (props: { readonly onDone?: () => void }) => {
   const replaced = fetchReplacedNaras(client);
   const answer = createAnswer();
   const bringBack = async (id: string): Promise<void> => {
-    if ((await answer.waitFor(client.ask("bring-back-replaced", { id }))).ok) props.onDone?.();
+    if ((await answer.waitFor(client.ask("bringBackReplaced", [id]))).ok) props.onDone?.();
   };
   return (
     <Show when={replaced()?.length}>

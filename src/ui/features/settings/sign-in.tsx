@@ -222,10 +222,10 @@ const ConfirmNara = ({ nara, isKeptGuest, onDone, onCancel }: ConfirmNaraProps) 
 
   const accept = async (): Promise<void> => {
     const { soul, name } = nara;
-    const command = isKeptGuest ? "import-soul" : "sign-in";
+    const command = isKeptGuest ? "importSoul" : "signIn";
     flags.set("birth-shown", true);
     flags.set("name-asked", !isKeptGuest);
-    if (!(await answer.waitFor(client.ask(command, { soul, name }))).ok) return;
+    if (!(await answer.waitFor(client.ask(command, [{ soul, name }]))).ok) return;
     if (isKeptGuest) letServerRemember(name);
     onDone();
   };

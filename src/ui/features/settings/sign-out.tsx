@@ -41,7 +41,7 @@ export const SignOut = () => {
   const signOut = async (): Promise<Outcome<void>> => {
     // Data may have changed since the user read the warning. A new risk needs a new confirmation.
     if (isSynced() && !(await refetch())) return { ok: true, value: undefined };
-    return client.ask("sign-out", {});
+    return client.ask("signOut", []);
   };
 
   return (
@@ -109,7 +109,7 @@ export const DeleteNara = () => {
           type="button"
           class="danger"
           disabled={!isConfirmed() || answer.busy()}
-          onClick={() => void answer.waitFor(client.ask("erase", {}), texts.deleting)}
+          onClick={() => void answer.waitFor(client.ask("erase", []), texts.deleting)}
         >
           {texts.button(name())}
         </button>

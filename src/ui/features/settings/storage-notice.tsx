@@ -16,7 +16,7 @@ export const StorageNotice = () => {
   };
   const storeAgain = async (): Promise<void> => {
     page.values.storeAgain();
-    await answer.waitFor(client.ask("store-again", {}));
+    await answer.waitFor(client.ask("storeAgain", []));
   };
   return (
     <Show when={trouble()}>

@@ -40,17 +40,13 @@ interface BeliefsProps {
 export const Beliefs = (props: BeliefsProps) => {
   const texts = useTexts("opinions");
   const [moment, setMoment] = createSignal<Moment>("now");
-  const answer = askNara(
-    "beliefs",
-    () => ({ name: props.name, agoMs: hoursAgo[moment()] * 3_600_000 }),
-    {
-      again() {
-        const { online, restarts, firstSeenAtMs, lastRestartAtMs } = props.neighbour ?? {};
-        return [online, restarts, firstSeenAtMs, lastRestartAtMs];
-      },
-      key: "belief",
+  const answer = askNara("explainBeliefs", () => [props.name, hoursAgo[moment()] * 3_600_000], {
+    again() {
+      const { online, restarts, firstSeenAtMs, lastRestartAtMs } = props.neighbour ?? {};
+      return [online, restarts, firstSeenAtMs, lastRestartAtMs];
     },
-  );
+    key: "belief",
+  });
   return (
     <Section title={texts.title}>
       <Trouble why={answer.trouble()} />
@@ -123,7 +119,7 @@ const Belief = (props: { readonly belief: BeliefView; readonly all: readonly Bel
 export const Checkpoints = (props: { readonly name: string }) => {
   const { client, now, catalogue } = usePage();
   const { checkpoints: texts, common, dates } = catalogue;
-  const answer = askNara("checkpoints", () => ({ name: props.name }), {
+  const answer = askNara("listCheckpoints", () => [props.name], {
     again() {
       const held = client.view.memory.kinds.find(({ kind }) => kind === "checkpoint")?.held;
       return [held, client.view.checkpoints.ballot?.outcome];
@@ -192,7 +188,7 @@ const Ballot = (props: { readonly chain: readonly CheckpointView[] }) => {
         <button
           type="button"
           disabled={answer.busy() || isOpen() || minutesLeft(nextVoteAtMs(props.chain)) > 0}
-          onClick={() => answer.waitFor(client.ask("propose-checkpoint", {}))}
+          onClick={() => answer.waitFor(client.ask("proposeCheckpoint", []))}
         >
           {texts.ask}
         </button>

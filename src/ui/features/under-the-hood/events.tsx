@@ -48,7 +48,7 @@ export const EventList = (props: { readonly name: string }) => {
   const { client, catalogue } = usePage();
   const { eventList: texts, common, kindNames, jokes } = catalogue;
   const { memory, neighbours } = client.view;
-  const askForPage = askWithJokes(jokes, (query) => client.ask("recall", query));
+  const askForPage = askWithJokes(jokes, (query) => client.ask("recallEvents", [query]));
   const [kinds, setKinds] = keptInHistory<readonly string[]>(history, "memoryKinds", []);
   const [text, setText] = keptInHistory(history, "memoryText", props.name);
   const [searchedAgain, searchAgain] = createSignal(undefined, { equals: false });
@@ -148,7 +148,7 @@ export const EventList = (props: { readonly name: string }) => {
 export const Event = (props: { readonly id: string }) => {
   const texts = useTexts("event");
   // The nara may have learned something.
-  const event = askNara("event", () => ({ id: props.id }), { everyMs: 5000 });
+  const event = askNara("explainEvent", () => [props.id], { everyMs: 5000 });
   return (
     <Dialog id="event" title={texts.title}>
       <Trouble why={event.trouble()} />

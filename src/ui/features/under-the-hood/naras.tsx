@@ -121,7 +121,7 @@ const Soul = () => {
   const [soul, setSoul] = createSignal("");
   const answer = createAnswer();
   const toggle = async (): Promise<void> => {
-    const result = soul() ? undefined : await answer.waitFor(client.ask("export-soul", {}));
+    const result = soul() ? undefined : await answer.waitFor(client.ask("exportSoul", []));
     setSoul(result?.ok ? result.value.soul : "");
   };
   return (
@@ -185,7 +185,7 @@ const pollIntervalMs = 15_000;
 export const Uptime = (props: { readonly name: string }) => {
   const { now } = usePage();
   const texts = useTexts("hood");
-  const life = askNara("life", () => ({ name: props.name }), { everyMs: pollIntervalMs }).value;
+  const life = askNara("describeLife", () => [props.name], { everyMs: pollIntervalMs }).value;
   const days = () => awakeDays(life()?.online ?? [], now());
   return (
     <Show when={days().length > 0}>
@@ -227,7 +227,7 @@ const maxNaras = 12;
 export const NeighbourMap = () => {
   const { me, postcards } = usePage().client.view;
   const texts = useTexts("map");
-  const distances = askNara("distances", () => ({}), { everyMs: 5000, key: "name" });
+  const distances = askNara("listDistances", () => [], { everyMs: 5000, key: "name" });
   const all = () => distances.value() ?? [];
   const places = createMemo(
     () => new Map([[me.name, middle], ...mapPlaces(all().slice(0, maxNaras))]),
