@@ -5,6 +5,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import type { Rate } from "../src/nara/base/token-bucket.ts";
 import { limits } from "../src/server/base/limits.ts";
 import {
   counters,
@@ -13,7 +14,6 @@ import {
   otherMetrics,
   tableGauges,
 } from "../src/server/base/metrics.ts";
-import type { Rate } from "../src/server/base/token-bucket.ts";
 import { usage } from "../src/server/options/given-options.ts";
 import { optionRows } from "../src/server/options/option-table.ts";
 import type { Growth } from "../src/server/store/capacity.ts";

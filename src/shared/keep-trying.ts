@@ -1,10 +1,15 @@
 /** Repeats a download that has failed (docs/explanation/loading.md). */
+import { retry } from "../nara/base/retry.ts";
 
-const firstWaitMs = 1000;
-const longestWaitMs = 120_000;
+const clock = {
+  after(delayMs: number, task: () => void) {
+    const timer = setTimeout(task, delayMs);
+    return () => clearTimeout(timer);
+  },
+};
 
 /**
- * Calls `attempt` until it succeeds, with growing pauses.
+ * Calls `attempt` until it resolves, with exponential backoff.
  *
  * @param signal ends the wait at once, also if an attempt hangs. Then the result is undefined.
  */
@@ -13,21 +18,21 @@ export function keepTrying<Result>(
   signal: AbortSignal,
 ): Promise<Result | undefined> {
   return new Promise((resolve) => {
+    if (signal.aborted) return resolve(undefined);
     signal.addEventListener("abort", () => resolve(undefined));
-    void repeat(attempt, signal).then(resolve);
+    const download = async (): Promise<boolean> => {
+      try {
+        resolve(await attempt());
+        return true;
+      } catch {
+        return false;
+      }
+    };
+    void retry(download, {
+      firstMs: 1000,
+      maxMs: 120_000,
+      clock,
+      isCancelled: () => signal.aborted,
+    });
   });
-}
-
-async function repeat<Result>(
-  attempt: () => Promise<Result>,
-  signal: AbortSignal,
-): Promise<Result | undefined> {
-  for (let waitMs = firstWaitMs; !signal.aborted; waitMs = Math.min(1.5 * waitMs, longestWaitMs)) {
-    try {
-      return await attempt();
-    } catch {
-      await new Promise((resolve) => setTimeout(resolve, waitMs));
-    }
-  }
-  return undefined;
 }

@@ -1,4 +1,4 @@
-/** Attacks with invented naras on the howdys that newcomers get. */
+/** The howdys that newcomers get when clocks are wrong, messages are late, or others are invented. */
 import { expect, test } from "vitest";
 import { noLife } from "../../src/nara/neighbours/life-record.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
@@ -26,28 +26,6 @@ const greetingsOf = (network: Network, names: readonly string[]): readonly numbe
     return howdys.filter(({ From: from }) => String(from).startsWith("resident-")).length;
   });
 
-const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, one) => sum + one, 0);
-
-test("real naras still publish howdys if ten invented naras answer every hey_there immediately", {
-  timeout,
-}, async () => {
-  const { network, invent } = await startResidents(8);
-  await network.clock.pass({ minutes: 6 });
-  const invented = Array.from({ length: 10 }, (_, index) => invent(`invented-${index}`));
-  await network.onPublished("nara/plaza/hey_there", ({ emitter }) => {
-    for (const { howdyTo } of invented) {
-      network.broker.inject("nara/plaza/howdy", howdyTo(String(emitter)));
-    }
-  });
-  const newcomers = ["alice", "bob", "carol", "dave", "erin"];
-  for (const name of newcomers) {
-    network.join(name);
-    await network.clock.pass({ seconds: 10 });
-  }
-  // About half of the eight residents greet each newcomer.
-  expect(sumOf(greetingsOf(network, newcomers))).toBeGreaterThanOrEqual(10);
-});
-
 test("residents that have just started greet a newcomer whose clock is slow", async () => {
   const { network, invent } = await startResidents(7);
   await network.clock.pass({ seconds: 12 });
@@ -55,29 +33,6 @@ test("residents that have just started greet a newcomer whose clock is slow", as
   network.broker.inject("nara/plaza/hey_there", invent("alice").heyThere(slowClockNs));
   await network.clock.pass({ seconds: 5 });
   expect(greetingsOf(network, ["alice"])).toEqual([7]);
-});
-
-test("newcomers still get howdys during a flood of invented hey_theres", {
-  timeout,
-}, async () => {
-  const { network, invent } = await startResidents(8);
-  await network.clock.pass({ seconds: 30 });
-  let invented = 0;
-  const floodFor = async (seconds: number) => {
-    for (let tenth = 0; tenth < 10 * seconds; tenth++) {
-      const { heyThere } = invent(`invented-${invented++}`);
-      network.broker.inject("nara/plaza/hey_there", heyThere(network.clock.nowNs()));
-      await network.clock.pass({ ms: 100 });
-    }
-  };
-  await floodFor(30);
-  const newcomers = ["alice", "bob", "carol"];
-  for (const name of newcomers) {
-    network.join(name);
-    await floodFor(5);
-  }
-  await floodFor(10);
-  expect(Math.min(...greetingsOf(network, newcomers))).toBeGreaterThanOrEqual(5);
 });
 
 test("at most twelve naras publish a howdy to a newcomer, even if messages are delayed by seconds", {

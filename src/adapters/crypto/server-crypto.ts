@@ -1,6 +1,6 @@
 /** Ed25519 for a process with many naras (docs/explanation/ed25519.md, On a server). */
 import { createHash, createPrivateKey, createPublicKey, sign, verify } from "node:crypto";
-import { createBoundedSet } from "../../nara/base/bounded-map.ts";
+import { BoundedMap } from "../../nara/base/bounded-map.ts";
 import type { Clock, Crypto, KeyPair, SignatureClaim } from "../../nara/base/ports.ts";
 import { claimsAtOnce, createWebCrypto } from "./web-crypto.ts";
 
@@ -17,7 +17,7 @@ const publicKeyBytes = 32;
  * @param verifier decides about each signature that is new.
  */
 export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
-  const valid = createBoundedSet(maxRememberedSignatures);
+  const valid = new BoundedMap<string, true>(maxRememberedSignatures);
   const beingVerified = new Map<string, Promise<boolean>>();
 
   const beginVerifying = (claims: ReadonlyMap<string, SignatureClaim>): void => {
@@ -25,7 +25,7 @@ export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
     for (const [at, digest] of [...claims.keys()].entries()) {
       const verdict = verdicts.then((all) => {
         beingVerified.delete(digest);
-        if (all[at] === true) valid.add(digest);
+        if (all[at] === true) valid.set(digest, true);
         return all[at] === true;
       });
       beingVerified.set(digest, verdict);
@@ -39,7 +39,7 @@ export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
         publicKey,
         sign(message) {
           const signature = sign(message);
-          valid.add(digestOf({ publicKey, message, signature }));
+          valid.set(digestOf({ publicKey, message, signature }), true);
           return signature;
         },
       };

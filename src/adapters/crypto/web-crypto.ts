@@ -5,9 +5,10 @@
  * unreduced encodings. Signatures with them are not given to the engine. The slower implementation
  * verifies them (docs/explanation/ed25519.md).
  */
+
 import { equalBytes } from "@noble/ciphers/utils.js";
 import { hexToBytes } from "@noble/hashes/utils.js";
-import { setNewest } from "../../nara/base/bounded-map.ts";
+import { BoundedMap } from "../../nara/base/bounded-map.ts";
 import type { Clock, Crypto, SignatureClaim } from "../../nara/base/ports.ts";
 import { createSystemClock } from "../clock.ts";
 import { createNobleCrypto, isCornerCase, isWellFormed } from "./noble-crypto.ts";
@@ -120,7 +121,7 @@ interface KeyCache {
  * same hash, only the later one is kept.
  */
 function createKeyCache(subtle: SubtleCrypto): KeyCache {
-  const entries = new Map<number, KeyEntry>();
+  const entries = new BoundedMap<number, KeyEntry>(maxKeptKeys);
   return {
     entryOf(publicKey) {
       const hash = hashOf(publicKey);
@@ -134,7 +135,7 @@ function createKeyCache(subtle: SubtleCrypto): KeyCache {
           : importPublicKey(subtle, publicKey),
         key: undefined,
       };
-      setNewest(entries, hash, entry, maxKeptKeys);
+      entries.set(hash, entry);
       entry.importing.then(
         (key) => {
           entry.key = key;

@@ -8,7 +8,7 @@
  * | checkpoints | any key can request checkpoints about itself, and each needs the memory of up to eight usual events |
  * | events about one name | many functions read all events about a name, and a flood would make each call take milliseconds |
  */
-import { setNewest } from "../base/bounded-map.ts";
+import { BoundedMap } from "../base/bounded-map.ts";
 import {
   actorOf,
   compareTimes,
@@ -90,7 +90,7 @@ export function createNameLimit(
   store: EventStore,
   { tierOf = trustAll }: KnownNaras,
 ): (added: SyncEvent, capacity: number) => ReadonlySet<number> {
-  const addedSinceCheck = new Map<string, number>();
+  const addedSinceCheck = new BoundedMap<string, number>(maxCountedNames);
 
   const surplusAbout = (name: string, max: number): readonly number[] => {
     const counts = new Map<string, number>();
@@ -117,7 +117,7 @@ export function createNameLimit(
     const surplus = [actorOf(added), targetOf(added)].flatMap((name) => {
       if (name === "" || store.countAbout(name) <= max) return [];
       const count = (addedSinceCheck.get(name) ?? 0) + 1;
-      setNewest(addedSinceCheck, name, count % eventsPerCheck, maxCountedNames);
+      addedSinceCheck.set(name, count % eventsPerCheck);
       return count < eventsPerCheck ? [] : surplusAbout(name, max);
     });
     return new Set(surplus);

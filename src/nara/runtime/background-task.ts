@@ -3,8 +3,10 @@
  * arrive during a run are coalesced into one further run. A failed run is retried with exponential
  * backoff and jitter.
  */
+import pLimit from "p-limit";
 import { errorMessage } from "../base/outcome.ts";
 import type { Cancel } from "../base/ports.ts";
+import { backoffMs } from "../base/retry.ts";
 import type { ServiceContext } from "./service.ts";
 
 export interface BackgroundTask {
@@ -14,8 +16,7 @@ export interface BackgroundTask {
   stop(): void;
 }
 
-const firstRetryMs = 1000;
-const maxRetryMs = 30_000;
+const backoff = { firstMs: 1000, maxMs: 30_000 };
 
 /**
  * @param task resolves with false to be retried
@@ -26,17 +27,14 @@ export function createBackgroundTask(
   task: () => Promise<boolean>,
   intervalMs: () => number | undefined = () => undefined,
 ): BackgroundTask {
-  let latest = Promise.resolve(true);
-  let isQueued = false;
+  const mutex = pLimit(1);
+  let queued: Promise<boolean> | undefined;
   let isStopped = false;
   let failures = 0;
   let cancelTimer: Cancel | undefined;
 
-  const retryDelayMs = (): number =>
-    Math.min(firstRetryMs * 2 ** (failures - 1), maxRetryMs) * (0.5 + nara.random.fraction() / 2);
-
   const runNow = async (): Promise<boolean> => {
-    isQueued = false;
+    queued = undefined;
     if (isStopped) return false;
     cancelTimer?.();
     const succeeded = await task().catch((error: unknown) => {
@@ -44,15 +42,14 @@ export function createBackgroundTask(
       return false;
     });
     failures = succeeded ? 0 : failures + 1;
-    const delayMs = succeeded ? intervalMs() : retryDelayMs();
+    const delayMs = succeeded ? intervalMs() : backoffMs(backoff, failures - 1, nara.random);
     if (!isStopped && delayMs !== undefined) cancelTimer = nara.after(delayMs, run);
     return succeeded;
   };
 
   const run = (): Promise<boolean> => {
-    if (!isQueued) latest = latest.then(runNow);
-    isQueued = true;
-    return latest;
+    queued ??= mutex(runNow);
+    return queued;
   };
 
   return {

@@ -7,6 +7,7 @@
  * - Transactions and merges run one at a time, and only after the stored records have been loaded.
  */
 
+import pLimit from "p-limit";
 import * as v from "valibot";
 import { createListeners } from "../base/listeners.ts";
 import { msOf } from "../base/nanoseconds.ts";
@@ -100,7 +101,7 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
   const migrations = new Map<string, Migration>();
   const changes = createListeners<readonly DataRecord[]>();
   let isLoaded = false;
-  let queue: Promise<unknown> = Promise.resolve();
+  const mutex = pLimit(1);
 
   const publish = (changed: readonly DataRecord[]): void => {
     for (const record of changed) {
@@ -191,8 +192,8 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
     return accept(undefined);
   };
 
-  const exclusively = <Result>(task: () => Promise<Outcome<Result>>): Promise<Outcome<Result>> => {
-    const result = queue.then(async () => {
+  const exclusively = <Result>(task: () => Promise<Outcome<Result>>): Promise<Outcome<Result>> =>
+    mutex(async () => {
       if (isLoaded || device === undefined) return task();
       const loaded = await loadFrom(device).catch((error: unknown) => {
         warn(`cannot read user data: ${errorMessage(error)}`);
@@ -201,9 +202,6 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
       isLoaded = loaded.ok;
       return loaded.ok ? task() : loaded;
     });
-    queue = result.catch(() => {});
-    return result;
-  };
 
   const transact: UserData["transact"] = (run) =>
     exclusively(async () => {

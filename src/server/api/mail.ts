@@ -11,6 +11,7 @@ import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import { backoffMs } from "../../nara/base/retry.ts";
 import {
   type ApiMethod,
   type ApiParams,
@@ -269,7 +270,7 @@ export interface MailNotificationsDeps {
 
 const timeoutMs = 5000;
 /** During a failover of the bus, a connected nara looks like an absent one, so every miss is retried. */
-const retryDelaysMs = [1000, 2000, 4000, 8000, 16_000, 32_000];
+const backoff = { firstMs: 1000, maxRetries: 6 };
 const subjectOf = (key: string): string => `mail for ${key}`;
 
 /** Tells a connected nara that it has new mail, over the bus, at whichever server its tunnel is. */
@@ -286,13 +287,12 @@ export function createMailNotifications({ bus, clock }: MailNotificationsDeps): 
     cancelRetry(key);
     const response = await bus.request(subjectOf(key), new Uint8Array(), timeoutMs);
     if (response.ok) return response.value[0] === 1;
-    const delayMs = retryDelaysMs[attempt];
-    if (delayMs === undefined || isStopped || retries.size >= limits.server.remembered)
+    if (attempt === backoff.maxRetries || isStopped || retries.size >= limits.server.remembered)
       return false;
     cancelRetry(key);
     retries.set(
       key,
-      clock.after(delayMs, () => void send(key, attempt + 1)),
+      clock.after(backoffMs(backoff, attempt), () => void send(key, attempt + 1)),
     );
     return false;
   };

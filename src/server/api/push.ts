@@ -5,11 +5,13 @@
  * - Only an accepted message starts the hour without further notifications, so a failure suppresses nothing.
  * - Every attempt is charged to the sender's client IP. Retries are in memory, and a restart drops them.
  */
+
 import * as v from "valibot";
 import { generateRequestDetails, generateVAPIDKeys } from "web-push";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
+import { backoffMs } from "../../nara/base/retry.ts";
 import { parseJsonAs, quietHoursSchema } from "../../nara/base/schemas.ts";
 import {
   type ApiParams,
@@ -101,8 +103,8 @@ export async function openPushNotifier(deps: PushNotifierDeps): Promise<PushNoti
       logFailure(delivery, reason, mayRetry ? "retrying" : "giving up");
       if (!mayRetry) return;
       // Newer mail cuts the backoff short, but not the delay that the push service has asked for.
-      const backoffMs = limits.push.firstRetryMs * 2 ** retries * (0.5 + random.fraction() / 2);
-      if (isCurrent()) await sleep(delivery, backoffMs);
+      const delayMs = backoffMs({ firstMs: limits.push.firstRetryMs }, retries, random);
+      if (isCurrent()) await sleep(delivery, delayMs);
       while (!isStopped && nowMs() < retryAtMs) await sleep(delivery, retryAtMs - nowMs());
     }
   };

@@ -1,12 +1,13 @@
 /** What all parts of the server share, and its log: lines for people, or JSON lines for programs. */
+
 import { LRUCache } from "lru-cache";
 import { createSystemClock } from "../../adapters/clock.ts";
 import { createNodeCrypto, createServerCrypto } from "../../adapters/crypto/server-crypto.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
 import type { Clock, Crypto, Log, LogLevel, LogLine, Random } from "../../nara/base/ports.ts";
+import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { limits } from "./limits.ts";
 import { createMetrics, type Metrics } from "./metrics.ts";
-import { createTokenBucket } from "./token-bucket.ts";
 
 /** What all parts of the server share. */
 export interface ServerContext {
@@ -57,7 +58,7 @@ export type Warn = (service: string, text: string) => void;
 
 /** The same warning appears once in ten minutes. Too many are left out, and the next one says how many. */
 export function createWarn(log: Log, nowMs: () => number): Warn {
-  const budget = createTokenBucket(limits.server.warnings, nowMs);
+  const budget = new TokenBucket(limits.server.warnings, { monotonicMs: nowMs });
   const written = new LRUCache<string, true>({ max: 100, ttl: 600_000 });
   let skipped = 0;
   return (service, text) => {

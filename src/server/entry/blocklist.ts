@@ -2,7 +2,9 @@
  * The names, keys and addresses that the operator has blocked (docs/reference/server.md, Blocklist). They are
  * the keys of the table `blocks`, which all servers of a cluster share, and the lines of this server's file.
  */
+
 import { readFileSync, unwatchFile, watchFile } from "node:fs";
+import pLimit from "p-limit";
 import * as v from "valibot";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel, Log } from "../../nara/base/ports.ts";
@@ -70,16 +72,13 @@ export async function openBlocklist(
   };
 
   const table = store.table(tables.blocks);
-  let loading = Promise.resolve();
+  const mutex = pLimit(1);
   /** Loads are serialised, so that an older list cannot replace a newer one. */
-  const loadTable = (): undefined => {
-    loading = loading.then(async () => update("table", [...(await table.list(""))].sort()));
-  };
-  const subscription = bus.subscribe(blocksChangedSubject, loadTable);
+  const loadTable = () => mutex(async () => update("table", [...(await table.list(""))].sort()));
+  const subscription = bus.subscribe(blocksChangedSubject, () => void loadTable());
   const polling = setInterval(() => store.trouble() === "" && loadTable(), pollIntervalMs);
   await subscription.ready;
-  loadTable();
-  await loading;
+  await loadTable();
 
   const file = options.blocklist;
   const loadFile = (): void => {

@@ -3,6 +3,7 @@
  * counted in one record, on all ports and plazas together (`limits.source`). Each method of a record answers whether
  * the source may go on. Its caller then refuses with the reason, which is also logged and counted.
  */
+
 import { createHmac, randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
@@ -10,6 +11,7 @@ import type { Socket } from "node:net";
 import { LRUCache } from "lru-cache";
 import pLimit from "p-limit";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import {
@@ -19,7 +21,6 @@ import {
   networkOf,
   plainAddress,
 } from "../base/network-address.ts";
-import { createTokenBucket } from "../base/token-bucket.ts";
 import { waitUntil } from "../base/wait-until.ts";
 import { createDailyQuota, type DailyQuota } from "../store/capacity.ts";
 import type { Blocklist } from "./blocklist.ts";
@@ -87,9 +88,9 @@ export interface SourceParts extends Pick<Source, "network" | "code"> {
 
 export function createSource(parts: SourceParts): Source {
   const { limits: own, memoryOfAll, nowMs } = parts;
-  const requests = createTokenBucket(own.requests, nowMs);
-  const published = createTokenBucket(own.publishedBytes, nowMs);
-  const reading = createTokenBucket(own.readingMs, nowMs);
+  const requests = new TokenBucket(own.requests, { monotonicMs: nowMs });
+  const published = new TokenBucket(own.publishedBytes, { monotonicMs: nowMs });
+  const reading = new TokenBucket(own.readingMs, { monotonicMs: nowMs });
   const sockets = new Set<Socket>();
   const places = new Map<string, number>();
   const waiting: (() => void)[] = [];

@@ -9,6 +9,7 @@
  * They keep its devices from uploading it again, and other keys from taking its name. The value of a
  * tombstone is the time of the erasure, in Unix milliseconds.
  */
+import pLimit from "p-limit";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock, ErasedNaras, Log } from "../../nara/base/ports.ts";
@@ -39,7 +40,7 @@ export async function openErasures({ store, bus, clock, log }: ErasuresDeps): Pr
   const changes = createListeners<void>();
   const stopping = new AbortController();
   let isPurgeDue = false;
-  let purging = Promise.resolve();
+  const purgeMutex = pLimit(1);
   let cancelReload: Cancel | undefined;
 
   const purgeIfDue = async (): Promise<void> => {
@@ -59,7 +60,7 @@ export async function openErasures({ store, bus, clock, log }: ErasuresDeps): Pr
       isPurgeDue = true;
       changes.notify();
     }
-    purging = purging.then(purgeIfDue);
+    void purgeMutex(purgeIfDue);
   };
 
   /** Drops expired tombstones, and finds those whose message the bus has lost. */

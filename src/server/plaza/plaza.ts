@@ -11,11 +11,11 @@ import { LRUCache } from "lru-cache";
 import { leftReason } from "../../adapters/plaza/mqtt-plaza.ts";
 import { keptChauTopic } from "../../adapters/server-connection.ts";
 import type { Plaza, PlazaAttempt, PlazaLink, PlazaQos } from "../../nara/base/ports.ts";
+import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { chauTopic } from "../../nara/events/presence.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
-import { createTokenBucket, type TokenBucket } from "../base/token-bucket.ts";
 import type { Blocklist } from "../entry/blocklist.ts";
 import { type Connection, closeCode, tcpConnection } from "../entry/connection.ts";
 import { overLimit, type Sources } from "../entry/sources.ts";
@@ -81,13 +81,12 @@ export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Upli
   let isStopped = false;
 
   const trouble = (): string => (isStopped ? goingAwayText : (uplink?.trouble() ?? ""));
-  /** @param sender the network of a client; "" for this server */
-  const publish = (sender: string, topic: string, payload: Uint8Array, qos: PlazaQos): boolean =>
-    uplink?.publish(sender, topic, payload, qos) ?? broker.publish(topic, payload);
+  const publish = (topic: string, payload: Uint8Array, qos: PlazaQos): boolean =>
+    uplink?.publish(topic, payload, qos) ?? broker.publish(topic, payload);
   const chaus = createKeptChaus({
     ...parts,
     village: place,
-    publish: (one) => publish("", chauTopic, one, 0),
+    publish: (one) => publish(chauTopic, one, 0),
   });
 
   /**
@@ -120,8 +119,7 @@ export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Upli
 
   const mayRequestEvents = (topic: string): boolean => {
     if (!/^nara\/ledger\/.+\/request$/.test(topic)) return true;
-    const bucket =
-      eventRequests.get(topic) ?? createTokenBucket(settings.eventRequests, clock.monotonicMs);
+    const bucket = eventRequests.get(topic) ?? new TokenBucket(settings.eventRequests, clock);
     eventRequests.set(topic, bucket, { size: 1 });
     return bucket.take(1);
   };
@@ -180,7 +178,7 @@ export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Upli
           return { code: "payloadFormatInvalid", reason: "a message that stops Go naras" };
         if (!mayRequestEvents(topic))
           return { code: "quotaExceeded", reason: "too many requests for events" };
-        if (publish(source.network, topic, payload, qos)) return undefined;
+        if (publish(topic, payload, qos)) return undefined;
         return { code: "quotaExceeded", reason: "more than the plaza can carry now" };
       },
       keepChau(chau) {
@@ -189,7 +187,7 @@ export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Upli
         // A reader has no tunnel. So only its new chau tells its earlier server that it is back.
         if (!isOfWebsite || uplink === undefined)
           void chaus.cancelByLater(client.keptChau, mayVerify);
-        else if (mayVerify()) publish("", keptChauTopic, utf8(client.keptChau), 0);
+        else if (mayVerify()) publish(keptChauTopic, utf8(client.keptChau), 0);
       },
     });
   };
@@ -211,7 +209,7 @@ export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Upli
     queueMicrotask(() => (trouble() === "" ? isOpen && attempt.onOpen() : close(trouble())));
     return {
       subscribe: async (filter) => membership.subscribe(filter),
-      publish: (...message) => isOpen && publish("", ...message),
+      publish: (...message) => isOpen && publish(...message),
       close: async () => close(leftReason),
     };
   };

@@ -15,14 +15,15 @@ import type { PlazaUrl } from "../../adapters/plaza/plaza-url.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, PlazaFrame, PlazaLink } from "../../nara/base/ports.ts";
+import { sleep } from "../../nara/base/retry.ts";
 import type { ServerContext } from "../base/context.ts";
+import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
-import { createFairSender, type FairSender } from "./fair-sender.ts";
 
 export interface Uplink {
   /** Of all brokers, without credentials. Empty for a bridge. */
   readonly addresses: readonly string[];
-  readonly publish: FairSender["publish"];
+  readonly publish: PlazaLink["publish"];
   onFrame(listener: (frame: PlazaFrame) => void): Cancel;
   onLost(listener: (reason: string) => void): Cancel;
   /** Why the plaza is lost; "" if it is not. */
@@ -39,7 +40,7 @@ export interface RemotePlaza {
 }
 
 type UplinkState =
-  | { readonly is: "open"; readonly link: PlazaLink; readonly sender: FairSender }
+  | { readonly is: "open"; readonly link: PlazaLink; readonly sender: SendQueue }
   | { readonly is: "moving" | "stopped" }
   | { readonly is: "lost"; readonly reason: string };
 
@@ -61,7 +62,6 @@ export async function openUplink(
   const frames = createListeners<PlazaFrame>();
   const losses = createListeners<string>();
   const warn = (text: string): void => log({ level: "warn", service: "plaza", text });
-  const after = (ms: number) => new Promise<void>((resolve) => clock.after(ms, resolve));
   let state: UplinkState = { is: "moving" };
   const isIn = (wanted: UplinkState["is"]): boolean => state.is === wanted;
   let attempts = 0;
@@ -122,11 +122,11 @@ export async function openUplink(
     for (let opened: Outcome<OpenLink> = accept(first); ; opened = await connectToAny()) {
       if (isIn("stopped")) return opened.ok ? opened.value.link.close() : undefined;
       // A broker that ends each connection at once must not be called without a pause.
-      const pause = after(pauseMs);
+      const pause = sleep(clock, pauseMs);
       if (opened.ok) {
         if (opened.value !== first) warn(`joined the plaza again, at ${latestAddress()}`);
         const { link } = opened.value;
-        state = { is: "open", link, sender: createFairSender(link) };
+        state = { is: "open", link, sender: createSendQueue(link) };
         const reason = await opened.value.ended;
         if (isIn("stopped")) return;
         warn(`${latestAddress()} is away, trying again: ${reason}`);
@@ -161,6 +161,56 @@ export async function openUplink(
   });
 }
 
+type SendQueue = ReturnType<typeof createSendQueue>;
+type OutgoingMessage = Parameters<PlazaLink["publish"]>;
+
+/** After this many bytes, the broker must confirm that it has read them. */
+const windowBytes = 64 * 1024;
+const sizeOf = ([, payload]: OutgoingMessage): number => payload.length + 1024;
+
+/**
+ * A bounded FIFO queue with a send window. Without the window, a ping on a slow link would time out behind a
+ * flood of messages, and the server would give up the broker.
+ */
+export function createSendQueue(link: Pick<PlazaLink, "publish" | "whenRead">) {
+  const waiting: OutgoingMessage[] = [];
+  let waitingBytes = 0;
+  let unconfirmedBytes = 0;
+
+  const sendUpTo = (maxBytes: number): void => {
+    while (unconfirmedBytes < maxBytes) {
+      const message = waiting.shift();
+      if (message === undefined) return;
+      waitingBytes -= sizeOf(message);
+      unconfirmedBytes += sizeOf(message);
+      link.publish(...message);
+    }
+  };
+  const sendWindow = async (): Promise<void> => {
+    if (unconfirmedBytes >= windowBytes) return;
+    sendUpTo(windowBytes);
+    if (unconfirmedBytes < windowBytes) return;
+    await link.whenRead?.();
+    unconfirmedBytes = 0;
+    void sendWindow();
+  };
+
+  return {
+    /** False if the queue is full, and the message is lost. */
+    publish(...[topic, payload, qos]: OutgoingMessage): boolean {
+      if (waitingBytes > limits.plaza.waitingBytes) return false;
+      // A copy, because the payload may be a small part of a large buffer.
+      const message: OutgoingMessage = [topic, Buffer.from(payload), qos];
+      waiting.push(message);
+      waitingBytes += sizeOf(message);
+      void sendWindow();
+      return true;
+    },
+    /** Gives the link all that waits. It is about to close. */
+    flush: () => sendUpTo(Number.POSITIVE_INFINITY),
+  };
+}
+
 /**
  * Joins the plazas that several servers have for one village. Each message goes over the bus, and comes back from
  * there. It is the length of its topic in two bytes, the topic and the payload.
@@ -180,7 +230,7 @@ export function openBridge(bus: Bus, villageLabel: string): Uplink {
   const stopWatching = bus.onLost(() => losses.notify(lostText));
   return {
     addresses: [],
-    publish(_sender, topic, payload) {
+    publish(topic, payload) {
       const message = Buffer.concat([new Uint8Array(2), Buffer.from(topic), payload]);
       message.writeUInt16BE(Buffer.byteLength(topic));
       bus.publish(subject, message);

@@ -4,16 +4,17 @@
  * key. So each key has its own announcement, and naras that have answered at their address have their own
  * room, which a flood of announcements does not reach.
  */
+
 import { LRUCache } from "lru-cache";
 import type { MeshHint } from "../../nara/base/mesh-transport.ts";
 import type { ErasedNaras, Plaza, PlazaFrame } from "../../nara/base/ports.ts";
+import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { heyThereTopic } from "../../nara/events/presence.ts";
 import { createPlazaConnection } from "../../nara/runtime/plaza-connection.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { authorityOfMeshIp } from "../base/network-address.ts";
-import { createTokenBucket } from "../base/token-bucket.ts";
 import { maxIntroductionBytes, type NaraKey, readIntroduction } from "../plaza/kept-chaus.ts";
 
 /** All addresses are written as by `parseAuthority`. */
@@ -59,7 +60,7 @@ export function watchAnnouncements(
     });
   const [heard, answered] = [createRoom(), createRoom()];
   const find = (nara: NaraKey) => answered.peek(idOf(nara)) ?? heard.peek(idOf(nara));
-  const verifications = createTokenBucket(limits.server.heyTheres, clock.monotonicMs);
+  const verifications = new TokenBucket(limits.server.heyTheres, clock);
 
   /** @param meshIp "" if the nara has no address. Its name belongs to it all the same */
   const keep = (nara: NaraKey, meshIp: string, tsNs: bigint) => {

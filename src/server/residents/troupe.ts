@@ -7,8 +7,9 @@
  *
  * Each action resolves to false if it did not happen, for example in read-only mode.
  */
+
 import { postcards } from "../../locales/en/resident-lines.ts";
-import { setNewest } from "../../nara/base/bounded-map.ts";
+import { BoundedMap } from "../../nara/base/bounded-map.ts";
 import { minAbsenceMs } from "../../nara/base/limits.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
@@ -69,7 +70,7 @@ const maxHeardLines = 5000;
 export function createTroupe(deps: TroupeDeps): Troupe {
   const { clock, random, roster, usesServer = () => true, hasTunnel = () => false } = deps;
   const lastSaidMs = new Map<string, number>();
-  const lastHeardMs = new Map<string, number>();
+  const lastHeardMs = new BoundedMap<string, number>(maxHeardLines);
 
   const available = () => (deps.isQuiet() ? [] : shuffled(deps.residents(), random));
   /** Residents that only gossip receive no Status, and so no flair. They go by the tunnel. */
@@ -108,7 +109,7 @@ export function createTroupe(deps: TroupeDeps): Troupe {
       tried.add(speaker);
       if (!(await send(speaker, line))) continue;
       lastSaidMs.set(line, nowMs);
-      for (const name of listeners) setNewest(lastHeardMs, `${name} ${line}`, nowMs, maxHeardLines);
+      for (const name of listeners) lastHeardMs.set(`${name} ${line}`, nowMs);
       return true;
     }
     return false;
@@ -228,7 +229,7 @@ const maxVisitors = 1000;
  */
 export function createWelcome(troupe: Troupe): Welcomer {
   const { clock } = troupe;
-  const arrivalsMs = new Map<string, number>();
+  const arrivalsMs = new BoundedMap<string, number>(maxVisitors);
   const timers = new Set<Cancel>();
   const isWithinRate = createRateLimit(clock, Object.keys(perMinute).length);
 
@@ -267,7 +268,7 @@ export function createWelcome(troupe: Troupe): Welcomer {
         const isRecent = (atMs: number): boolean => msOf(tsNs) - atMs < minAbsenceMs;
         const lastArrivalMs = arrivalsMs.get(name);
         if (lastArrivalMs !== undefined && isRecent(lastArrivalMs)) return;
-        setNewest(arrivalsMs, name, msOf(tsNs), maxVisitors);
+        arrivalsMs.set(name, msOf(tsNs));
         if (isUserBack) return welcome(name, "welcomeBack");
         const earlier = ledger.about(name).filter((other) => other.tsNs < tsNs);
         const isReload = earlier.some(

@@ -1,4 +1,5 @@
 /** Runs asynchronous work one after the other. */
+import pLimit from "p-limit";
 
 export interface WorkQueue {
   /** Runs the work after all earlier work. Undefined if it threw an error. Never rejects. */
@@ -7,15 +8,12 @@ export interface WorkQueue {
 
 /** @param onError gets the errors of the work. The next work runs anyway. */
 export function createWorkQueue(onError: (why: string) => void): WorkQueue {
-  let last: Promise<unknown> = Promise.resolve();
+  const mutex = pLimit(1);
   return {
-    run: (work) => {
-      const current = last.then(work).catch((error: unknown) => {
+    run: (work) =>
+      mutex(work).catch((error: unknown) => {
         onError(error instanceof Error ? (error.stack ?? error.message) : String(error));
         return undefined;
-      });
-      last = current;
-      return current;
-    },
+      }),
   };
 }

@@ -3,10 +3,11 @@
  * on its key keeps two hosts from running it at the same time; a host that finds the lock taken
  * waits, and takes over when the other host ends.
  */
+
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock, Log, Random } from "../../nara/base/ports.ts";
-import { waitAtMost } from "../../nara/base/retry.ts";
+import { backoffMs, waitAtMost } from "../../nara/base/retry.ts";
 import type { CurrentTexts, Texts } from "../../nara/base/texts.ts";
 import { type Identity, identityOf } from "../../nara/identity/identity.ts";
 import { isGeneratedName } from "../../nara/identity/names.ts";
@@ -158,7 +159,7 @@ type Running = Extract<Phase, { is: "running" }>;
 const stopTimeoutMs = 3000;
 /** How long a replaced nara may take to upload its last changes. It may have to reconnect its tunnel. */
 const finalSyncTimeoutMs = 10_000;
-const maxRestoreDelayMs = 15_000;
+const restoreBackoff = { firstMs: 1000, maxMs: 15_000 };
 /** The server forgets an erasure after a year, and the device must not upload the nara even then. */
 const erasedFlagOf = ({ id }: Identity): string => `erased ${id}`;
 
@@ -192,7 +193,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
   const restoreAndRun = async (
     hello: StartingHello,
     stopsBefore: number,
-    retryDelayMs = 1000,
+    retries = 0,
   ): Promise<void> => {
     if ((await store.read()).is !== "none") return runStored(stopsBefore, hello.copy);
     const restored = await cookie.restore();
@@ -207,10 +208,9 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     enter(waiting);
     if (restored.refusal === "erased") return void cookie.remove();
     const retry = async (): Promise<void> => {
-      if (phase === waiting)
-        await restoreAndRun(hello, stopsBefore, Math.min(2 * retryDelayMs, maxRestoreDelayMs));
+      if (phase === waiting) await restoreAndRun(hello, stopsBefore, retries + 1);
     };
-    clock.after(retryDelayMs, () => void queue.run(retry));
+    clock.after(backoffMs(restoreBackoff, retries), () => void queue.run(retry));
   };
 
   /** Runs the stored nara. If another host runs it, waits until that host ends. */

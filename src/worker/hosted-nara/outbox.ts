@@ -9,11 +9,13 @@
  *
  * A postcard that may have arrived is never sent again without the person.
  */
+
 import * as v from "valibot";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import { backoffMs } from "../../nara/base/retry.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
 import { cleanText } from "../../nara/codec/written-text.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
@@ -58,7 +60,7 @@ const offlinePauseMs = 3000;
 /** A nara says hey_there within five seconds. Before that, the last carrier would not find the way home. */
 const introductionMs = 6000;
 /** A nara that has just started or woken up needs up to a minute until others know it. */
-const pausesAfterRefusalsMs = [2000, 4000, 8000, 16_000, 30_000];
+const backoff = { firstMs: 2000, maxMs: 30_000, maxRetries: 5 };
 
 const unsentPostcards = v.object({
   /** Id of the nara that wrote them. */
@@ -153,7 +155,8 @@ export function createOutbox(parts: OutboxParts): Outbox {
       update({ message, state: "travelling" });
       const sent = await nara.sendPostcard(message);
       if (isStopped()) return;
-      const pauseMs = sent.ok ? undefined : pausesAfterRefusalsMs[refusals];
+      const pauseMs =
+        sent.ok || refusals === backoff.maxRetries ? undefined : backoffMs(backoff, refusals);
       refusals = pauseMs === undefined ? 0 : refusals + 1;
       if (sent.ok) {
         update({ message, state: "travelling", id: sent.value });

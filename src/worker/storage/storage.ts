@@ -10,6 +10,7 @@
  * `check` is called. It never overwrites a soul that it has not seen.
  */
 
+import pLimit from "p-limit";
 import * as v from "valibot";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { DeviceStore } from "../../nara/base/ports.ts";
@@ -49,13 +50,7 @@ export function createHostStorage(database: Database): HostStorage {
   let seenSoul: unknown;
   let state: StorageState = "working";
   const changes = createListeners<void>();
-  let lastWork: Promise<unknown> = Promise.resolve();
-
-  const inTurn = <Result>(work: () => Promise<Result>): Promise<Result> => {
-    const result = lastWork.then(work);
-    lastWork = result.catch(() => {});
-    return result;
-  };
+  const mutex = pLimit(1);
 
   const enter = (next: StorageState): void => {
     if (next === state) return;
@@ -132,7 +127,7 @@ export function createHostStorage(database: Database): HostStorage {
   };
 
   const update: KeyValues["update"] = (key, change) =>
-    inTurn(async () => {
+    mutex(async () => {
       await check();
       if (state === "working") {
         try {
@@ -164,20 +159,20 @@ export function createHostStorage(database: Database): HostStorage {
   };
 
   return {
-    clear: () => inTurn(clear),
-    get: (key) => inTurn(() => read(key)),
+    clear: () => mutex(clear),
+    get: (key) => mutex(() => read(key)),
     set: (key, value) => update(key, () => value),
     update,
-    list: (prefix) => inTurn(() => list(prefix)),
-    write: (batch) => inTurn(() => write(batch)),
+    list: (prefix) => mutex(() => list(prefix)),
+    write: (batch) => mutex(() => write(batch)),
     get isVolatile() {
       return isVolatile();
     },
     state: () => state,
     onState: changes.add,
-    check: () => inTurn(() => check()),
+    check: () => mutex(() => check()),
     storeAgain: () =>
-      inTurn(async () => {
+      mutex(async () => {
         if (state === "cleared") seenSoul = undefined;
         for (const key of memory.keys()) dirty.add(key);
         enter(await flush([]).catch(stateAfter));

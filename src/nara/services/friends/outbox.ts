@@ -9,7 +9,9 @@
  * | full, no-mailbox | with exponential backoff, after a reconnect, or when the friend sends mail |
  * | rejected, erased | only at the next start or when the friend sends mail. The friend's list may have been stale |
  */
+
 import { msOf } from "../../base/nanoseconds.ts";
+import { backoffMs } from "../../base/retry.ts";
 import { apiLimits, type SendResult } from "../../base/server-api.ts";
 import { browserBadge } from "../../identity/flair.ts";
 import { createBackgroundTask } from "../../runtime/background-task.ts";
@@ -53,11 +55,11 @@ interface Attempt {
   readonly result: SendResult;
   /** Monotonic milliseconds. */
   readonly atMs: number;
-  readonly retryDelayMs: number;
+  /** How many attempts in a row had the same result before this one. */
+  readonly repeats: number;
 }
 
-const firstRetryMs = 30_000;
-const maxRetryMs = 3_600_000;
+const backoff = { firstMs: 30_000, maxMs: 3_600_000 };
 const directTimeoutMs = 5000;
 /** This many ids fit into the size of one letter. */
 const idsPerReceipt = 200;
@@ -146,9 +148,8 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps): MailOutbox
         // The receipt can overtake the server's response.
         if (result === undefined || message === undefined || !undelivered.has(message)) continue;
         const previous = attempts.get(id);
-        const backoffMs = previous?.result === result ? 2 * previous.retryDelayMs : firstRetryMs;
-        const retryDelayMs = result === "sent" ? maxRetryMs : Math.min(backoffMs, maxRetryMs);
-        attempts.set(id, { friendKey, result, atMs: clock.monotonicMs(), retryDelayMs });
+        const repeats = previous?.result === result ? previous.repeats + 1 : 0;
+        attempts.set(id, { friendKey, result, atMs: clock.monotonicMs(), repeats });
         transaction.set(messageStates, messageRecordId(friendKey, id), result);
       }
     });
@@ -158,7 +159,10 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps): MailOutbox
     if (attempt === undefined) return true;
     if (isFinal(attempt)) return false;
     const canGoDirectly = attempt.result === "no-mailbox" && acceptsDirectMail(friend);
-    const delayMs = canGoDirectly ? firstRetryMs : attempt.retryDelayMs;
+    const delayMs =
+      attempt.result === "sent"
+        ? backoff.maxMs
+        : backoffMs(backoff, canGoDirectly ? 0 : attempt.repeats);
     return clock.monotonicMs() - attempt.atMs >= delayMs;
   };
 
@@ -204,7 +208,7 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps): MailOutbox
     return true;
   };
   const task = createBackgroundTask(nara, sendAll, () =>
-    attempts.size > 0 ? firstRetryMs : undefined,
+    attempts.size > 0 ? backoff.firstMs : undefined,
   );
 
   const forgetAttempts = (matches: (attempt: Attempt) => boolean): void => {

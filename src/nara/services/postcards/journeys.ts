@@ -4,7 +4,7 @@
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §2). This file sends no messages. Times are monotonic
  * milliseconds.
  */
-import { setNewest } from "../../base/bounded-map.ts";
+import { BoundedMap } from "../../base/bounded-map.ts";
 import { maxFieldBytes, maxPostcardHops, maxStringBytes } from "../../base/limits.ts";
 import { nsPerS } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
@@ -82,7 +82,7 @@ export interface Journeys {
 }
 
 export function createJourneys(me: string): Journeys {
-  const started = new Map<string, StartedJourney>();
+  const started = new BoundedMap<string, StartedJourney>(maxStarted);
   const pending = new Map<string, PendingJourney>();
   let home: readonly Postcard[] = [];
 
@@ -93,7 +93,7 @@ export function createJourneys(me: string): Journeys {
   };
 
   return {
-    start: (card, nowMs) => setNewest(started, card.id, { card, sinceMs: nowMs }, maxStarted),
+    start: (card, nowMs) => started.set(card.id, { card, sinceMs: nowMs }),
     forget: (id) => void started.delete(id),
     whyNotTaken(card, sender) {
       const invalid = whyInvalid(card);

@@ -111,14 +111,6 @@ test("of the howdys that arrive for a target, each sender counts once", () => {
   expect(coordinator.arrivedHowdysFor(coordinator.startGreeting("dave", 0))).toBe(0);
 });
 
-test("an arrived howdy is forgotten after half a minute", () => {
-  const coordinator = createHowdyCoordinator();
-  coordinator.howdyArrived({ from: "bob", to: "alice" }, 0);
-  coordinator.howdyArrived({ from: "carol", to: "dave" }, 30_000);
-  expect(coordinator.arrivedHowdysFor(coordinator.startGreeting("alice", 0))).toBe(0);
-  expect(coordinator.arrivedHowdysFor(coordinator.startGreeting("dave", 0))).toBe(1);
-});
-
 test("howdys that arrived before a hey_there was sent are no answers to it", () => {
   const coordinator = createHowdyCoordinator();
   coordinator.howdyArrived({ from: "bob", to: "alice" }, 0);

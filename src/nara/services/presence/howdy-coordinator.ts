@@ -2,10 +2,8 @@
  * Counts the howdys that answer each hey_there, so that a nara stays silent when enough others have
  * answered.
  *
- * Howdys are counted twice. On arrival they are not verified yet, and anybody can invent them, so
- * this count only delays an answer, unless the nara is too far behind to verify them. After verification,
- * one howdy of each sender counts, and only for a hey_there of the last 30 s. The reference counts howdys
- * before it verifies them: ten forged ones would silence everybody (docs/reference/differences.md, Presence).
+ * Howdys are counted on arrival, as in the reference, so that a nara with a long inbox stays silent in time.
+ * They are counted again after verification: one of each sender, and only for a hey_there of the last 30 s.
  *
  * When a nara answers a hey_there, and whether it has to. Each nara draws its turn at random:
  *
@@ -28,7 +26,7 @@
  * seven do, because naras without this delay have already answered from the reserve.
  * (docs/reference/protocol/presence-and-life.md §2, Howdy; docs/explanation/scale.md)
  */
-import { setNewest } from "../../base/bounded-map.ts";
+import { BoundedMap } from "../../base/bounded-map.ts";
 import type { Random } from "../../base/ports.ts";
 import { copyText } from "../../codec/json-reader.ts";
 
@@ -104,32 +102,19 @@ interface OpenGreeting extends Greeting {
   hasAnswered: boolean;
 }
 
-interface Arrivals {
-  /** The latest senders, each with the time of its howdy. */
-  readonly senders: Map<string, number>;
-  readonly lastAtMs: number;
-}
-
 const isDecided = ({ hasAnswered, howdyCount, enough }: OpenGreeting): boolean =>
   hasAnswered || howdyCount >= enough;
 
 /** All times are monotonic milliseconds. */
 export function createHowdyCoordinator(): HowdyCoordinator {
   const greetings = new Map<string, OpenGreeting>();
-  /** By target, in order of the last howdy. */
-  const arrivals = new Map<string, Arrivals>();
+  /** By target: the latest senders, each with the time of its howdy. */
+  const arrivals = new BoundedMap<string, Map<string, number>>(maxGreetings);
 
   const forgetOldGreetings = (nowMs: number): void => {
     for (const [target, { startedAtMs }] of greetings) {
       if (nowMs - startedAtMs < rememberedMs && greetings.size <= maxGreetings) return;
       greetings.delete(target);
-    }
-  };
-
-  const forgetOldArrivals = (nowMs: number): void => {
-    for (const [target, { lastAtMs }] of arrivals) {
-      if (nowMs - lastAtMs < rememberedMs && arrivals.size <= maxGreetings) return;
-      arrivals.delete(target);
     }
   };
 
@@ -141,15 +126,13 @@ export function createHowdyCoordinator(): HowdyCoordinator {
 
   return {
     howdyArrived({ from, to }, nowMs) {
-      const senders = arrivals.get(to)?.senders ?? new Map<string, number>();
+      const senders = arrivals.get(to) ?? new BoundedMap<string, number>(enoughHowdys);
       // Copies, because a part of a string keeps the whole string in memory.
-      setNewest(senders, copyText(from), nowMs, enoughHowdys);
-      arrivals.delete(to);
-      arrivals.set(copyText(to), { senders, lastAtMs: nowMs });
-      forgetOldArrivals(nowMs);
+      senders.set(copyText(from), nowMs);
+      arrivals.set(copyText(to), senders);
     },
     arrivedHowdysFor: ({ target, sentAtMs }) =>
-      [...(arrivals.get(target)?.senders.values() ?? [])].filter((atMs) => atMs >= sentAtMs).length,
+      [...(arrivals.get(target)?.values() ?? [])].filter((atMs) => atMs >= sentAtMs).length,
     startGreeting(target, nowMs, enough = enoughHowdys, ageMs = 0) {
       const greeting: OpenGreeting = {
         target,
@@ -252,9 +235,6 @@ const maxAnswersPerMinute = 60;
 /** Howdys that one of `onlineCount` naras may send in a minute. It is at least one. */
 export const answersPerMinute = (onlineCount: number): number =>
   Math.min(maxAnswersPerMinute, Math.max(1, answersOfAllPerMinute / onlineCount));
-
-export const drawDelayMs = (random: Pick<Random, "fraction">): number =>
-  random.fraction() * maxAnswerDelayMs;
 
 export function drawTurn(
   { onlineCount, heyTheresBetween, ageMs }: AnswerSituation,

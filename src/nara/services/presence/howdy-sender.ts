@@ -2,15 +2,13 @@
  * Sends howdys: answers to hey_theres, and one that makes the id of this nara known
  * (docs/reference/protocol/presence-and-life.md §2, Howdy).
  */
-import { newForMs } from "../../base/limits.ts";
 import { pick } from "../../base/random.ts";
-import { createRateLimit } from "../../base/token-bucket.ts";
+import { perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { lifeRecordOf } from "../../neighbours/life-record.ts";
 import { hasToldStatus, type Neighbour } from "../../neighbours/neighbour.ts";
 import { chooseNeighbours, type Howdy, neighboursThatFit } from "./howdy.ts";
 import {
   answersPerMinute,
-  drawDelayMs,
   drawTurn,
   type Greeting,
   maxAnswerDelayMs,
@@ -45,8 +43,6 @@ export interface HowdySender {
  * How long this nara waits for a hey_there to answer before it sends a howdy that nobody asked for.
  */
 const introductionDelayMs = 15_000;
-/** After this time a new nara has published its first newspaper, and others have read it. */
-const firstNewspaperWaitMs = 3_000;
 /** After this time all naras that started together have published their first newspaper. */
 const newHereS = 30;
 /** A new nara answers this many of the hey_theres just before its own, if few others do. */
@@ -60,7 +56,7 @@ const maxTimerLateMs = 500;
 export function createHowdySender(state: PresenceState): HowdySender {
   const { nara, own, neighbourhood, coordinator } = state;
   const { me, clock, random } = nara;
-  const mayAnswer = createRateLimit(clock, 2);
+  const budget = new TokenBucket(perMinute(answersPerMinute(1)), clock);
   let online = { count: 1, recountAtMs: 0 };
   let hasSent = false;
   let firstHeyThereMs = Number.POSITIVE_INFINITY;
@@ -74,37 +70,16 @@ export function createHowdySender(state: PresenceState): HowdySender {
   /** How late the last hey_there has arrived; undefined before the first one. */
   let lastAgeMs: number | undefined;
 
-  /**
-   * Whether a neighbour is probably not invented for a flood. In its first ten minutes, a nara has seen nobody
-   * stay yet, so all count that have sent their Status.
-   */
-  const isEstablished = (neighbour: Neighbour): boolean =>
-    hasToldStatus(neighbour) &&
-    (own.uptimeS() * 1000 < newForMs || nara.trust.tierOf(neighbour.name) !== "new");
-
-  /** Number of established naras on the plaza, this one included. */
+  /** Number of online naras that have sent their Status, this one included. */
   const onlineCount = (): number => {
     const nowMs = clock.monotonicMs();
     if (nowMs >= online.recountAtMs) {
       const others = neighbourhood
         .all()
-        .filter((other) => other.life.online === "ONLINE" && isEstablished(other));
+        .filter((other) => other.life.online === "ONLINE" && hasToldStatus(other));
       online = { count: 1 + others.length, recountAtMs: nowMs + recountAfterMs };
     }
     return online.count;
-  };
-
-  /**
-   * Whether this nara may send another howdy in this minute. A name that has only sent a hey_there
-   * may be invented. Such names have their own limit, so that a flood of them does not use up the
-   * other one.
-   */
-  const isWithinLimit = (target: string): boolean => {
-    const perMinute = answersPerMinute(onlineCount());
-    const known = neighbourhood.get(target);
-    return known !== undefined && hasToldStatus(known)
-      ? mayAnswer("has sent its Status", perMinute)
-      : mayAnswer("has only sent a hey_there", perMinute / 2);
   };
 
   const sendHowdy = (to: string, seq: number, neighbours: readonly Neighbour[]): void => {
@@ -149,26 +124,11 @@ export function createHowdySender(state: PresenceState): HowdySender {
     sendHowdy(target, seq, chooseNeighbours(met, choice));
   };
 
-  const answerNow = (greeting: Greeting, isLastTry: boolean): void => {
+  const answerUnlessEnough = (greeting: Greeting): void => {
+    if (coordinator.arrivedHowdysFor(greeting) >= greeting.enough) return;
     if (!coordinator.isWanted(greeting, clock.monotonicMs())) return;
-    if (isWithinLimit(greeting.target)) sendAnswer(greeting);
-    // A real newcomer soon publishes a newspaper. Then the higher limit applies to it.
-    else if (!isLastTry) nara.after(firstNewspaperWaitMs, () => answerUnlessEnough(greeting, true));
-  };
-
-  const answerUnlessEnough = (greeting: Greeting, isLastTry = false): void => {
-    if (coordinator.arrivedHowdysFor(greeting) < greeting.enough) {
-      answerNow(greeting, isLastTry);
-      return;
-    }
-    // Enough others seem to have answered. Verify their howdys before deciding. If some are forged,
-    // many naras find out at this moment, so each waits again to not answer at the same time.
-    const deadlineMs = clock.monotonicMs() + maxAnswerDelayMs;
-    void nara.inboxHandled().then(() => {
-      // The inbox is so far behind that it may have dropped real howdys. So assume that enough naras have answered.
-      if (clock.monotonicMs() > deadlineMs) return;
-      nara.after(drawDelayMs(random), () => answerNow(greeting, isLastTry));
-    });
+    budget.rate = perMinute(answersPerMinute(onlineCount()));
+    if (budget.take()) sendAnswer(greeting);
   };
 
   /**

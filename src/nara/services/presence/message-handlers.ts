@@ -3,10 +3,10 @@
  * Signed events are in the lives already when they arrive here. Howdys and newspapers have no date, so they are
  * only contacts.
  */
-import { setNewest } from "../../base/bounded-map.ts";
+import { BoundedMap } from "../../base/bounded-map.ts";
 import type { DropReason } from "../../base/drops.ts";
 import { msOf } from "../../base/nanoseconds.ts";
-import { createRateLimit } from "../../base/token-bucket.ts";
+import { perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { chau, heyThere } from "../../events/presence.ts";
 import { isEvidence, social } from "../../events/social.ts";
 import { oldestFirst, type SyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
@@ -45,7 +45,7 @@ export function listenToMessages(state: PresenceState, parts: MessageHandlersPar
   const { me, clock, keyring, ledger, lives } = nara;
   const { peers } = nara.mesh;
   const startTimeVotes = createStartTimeVotes();
-  const isWithinRate = createRateLimit(clock, 1);
+  const goodbyeBudget = new TokenBucket(perMinute(goodbyesPerMinute), clock);
   const nowMs = (): number => msOf(clock.nowNs());
 
   const isLive = ({ tsNs }: SyncEvent, { source }: EventArrival): boolean =>
@@ -97,7 +97,7 @@ export function listenToMessages(state: PresenceState, parts: MessageHandlersPar
     const hasLeft = wasOnline && sender?.life.online === "OFFLINE";
     // This report lowers the clout of the nara that has left (§2, Chau in).
     if (!hasLeft || !isExpectedToStayOnline(sender)) return;
-    if (!own.booting() && isWithinRate("goodbyes", goodbyesPerMinute))
+    if (!own.booting() && goodbyeBudget.take())
       nara.emit(social, { type: "observation", actor: me.name, target: from, reason: "offline" });
   };
 
@@ -315,12 +315,12 @@ const maxWeightS = 2_592_000;
 const max = { voters: 20, subjects: 200 };
 
 export function createStartTimeVotes(): StartTimeVotes {
-  const bySubject = new Map<string, Map<string, StartTimeVote>>();
+  const bySubject = new BoundedMap<string, Map<string, StartTimeVote>>(max.subjects);
   return {
     cast(subject, voter, { startTimeS, weightS }) {
-      const votes = bySubject.get(subject) ?? new Map<string, StartTimeVote>();
-      setNewest(bySubject, subject, votes, max.subjects);
-      setNewest(votes, voter, { startTimeS, weightS: Math.min(maxWeightS, weightS) }, max.voters);
+      const votes = bySubject.get(subject) ?? new BoundedMap<string, StartTimeVote>(max.voters);
+      bySubject.set(subject, votes);
+      votes.set(voter, { startTimeS, weightS: Math.min(maxWeightS, weightS) });
       return startTimeConsensus([...votes.values()]) ?? startTimeS;
     },
   };

@@ -8,12 +8,12 @@
  */
 
 import * as v from "valibot";
-import { setNewest } from "../../base/bounded-map.ts";
+import { BoundedMap } from "../../base/bounded-map.ts";
 import { teaseCooldownS } from "../../base/limits.ts";
 import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
-import { createRateLimit } from "../../base/token-bucket.ts";
+import { createRateLimit, perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { hasQuips, quip, type TeaseReason } from "../../events/quips.ts";
 import {
   ownersTeasePayload,
@@ -83,7 +83,7 @@ export const socialService = builtInService({
       nara.settings.manners.teasesOthers && presence.maySocialise();
     const nowS = (): number => secondsOf(clock.nowNs());
     const cooldown = createTeaseCooldown(nowS);
-    const isWithinRate = createRateLimit(clock, 1);
+    const teaseBudget = new TokenBucket(perMinute(teasesPerMinute), clock);
     const mayWaveOrStamp = createRateLimit(clock, maxReceivers);
     let lastTeaseMs = Number.NEGATIVE_INFINITY;
     /** Names of the neighbours that are being teased, or will be soon. */
@@ -92,9 +92,9 @@ export const socialService = builtInService({
      * The last number of restarts that was noticed for each neighbour, so that each number is
      * noticed only once.
      */
-    const remarks = new Map<string, string>();
+    const remarks = new BoundedMap<string, string>(maxRemarks);
 
-    const ownerDeadlinesMs = new Map<string, number>();
+    const ownerDeadlinesMs = new BoundedMap<string, number>(maxReceivers);
     /** When the owner may tease this neighbour again, Unix milliseconds; 0 if the owner has not teased it. */
     const ownerMayTeaseAtMs = (name: string): number => ownerDeadlinesMs.get(name) ?? 0;
 
@@ -119,7 +119,7 @@ export const socialService = builtInService({
       payload: Pick<SocialPayload, "type" | "actor" | "target" | "reason">,
     ): Promise<Outcome<TeaseDelivery>> => {
       const { target, reason } = payload;
-      if (!isWithinRate("any", teasesPerMinute)) {
+      if (!teaseBudget.take()) {
         nara.countDrop("rate_limited");
         return refuse(nara.texts().refusals.tooManyTeases);
       }
@@ -147,7 +147,7 @@ export const socialService = builtInService({
       if (reason !== "high-restarts" && reason !== "nice-number") return false;
       const remark = `${reason} ${life.restarts}`;
       if (remarks.get(name) === remark) return true;
-      setNewest(remarks, name, remark, maxRemarks);
+      remarks.set(name, remark);
       return false;
     };
 
@@ -190,7 +190,7 @@ export const socialService = builtInService({
       const minutesLeft = Math.ceil((ownerMayTeaseAtMs(name) - nowMs) / 60_000);
       if (minutesLeft > 0) return refuse(nara.texts().refusals.justTeased(name, minutesLeft));
       // The deadline is set first, so that a double click sends one tease.
-      setNewest(ownerDeadlinesMs, name, nowMs + teaseCooldownS * 1000, maxReceivers);
+      ownerDeadlinesMs.set(name, nowMs + teaseCooldownS * 1000);
       const sent = await sendTease(ownersTeasePayload(me.name, name));
       if (!sent.ok) ownerDeadlinesMs.delete(name);
       ownerTeases.notify(name);

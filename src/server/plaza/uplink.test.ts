@@ -1,18 +1,18 @@
 import { expect, test } from "vitest";
-import { createFairSender } from "./fair-sender.ts";
+import { createSendQueue } from "./uplink.ts";
 
 function startWithSlowBroker() {
   const topics: string[] = [];
   let confirm = (): void => {};
-  const sender = createFairSender({
+  const sender = createSendQueue({
     publish: (topic) => topics.push(topic) > 0,
     whenRead: () =>
       new Promise((resolve) => {
         confirm = resolve;
       }),
   });
-  const flood = (from: string): readonly boolean[] =>
-    Array.from({ length: 40 }, () => sender.publish(from, from, new Uint8Array(100_000), 0));
+  const flood = (topic: string): readonly boolean[] =>
+    Array.from({ length: 40 }, () => sender.publish(topic, new Uint8Array(100_000), 0));
   const read = async (): Promise<void> => {
     confirm();
     await new Promise(setImmediate);
@@ -22,20 +22,19 @@ function startWithSlowBroker() {
 
 test("a message leaves at once while the broker keeps up", () => {
   const { sender, topics } = startWithSlowBroker();
-  for (const topic of ["a", "b", "c"]) sender.publish("alice", topic, new Uint8Array(500), 0);
+  for (const topic of ["a", "b", "c"]) sender.publish(topic, new Uint8Array(500), 0);
   expect(topics).toEqual(["a", "b", "c"]);
 });
 
-test("a flood loses messages, and delays another sender by only one of them", async () => {
-  const { sender, topics, flood, read } = startWithSlowBroker();
-  expect(flood("mallory")).toContain(false);
-  expect(sender.publish("alice", "alice", new Uint8Array(500), 0)).toBe(true);
+test("a slow broker gets the next message only when it has read a full window", async () => {
+  const { topics, flood, read } = startWithSlowBroker();
+  flood("large");
+  expect(topics).toHaveLength(1);
   await read();
-  await read();
-  expect(topics.slice(0, 3)).toEqual(["mallory", "mallory", "alice"]);
+  expect(topics).toHaveLength(2);
 });
 
-test("what waits for many senders is bounded, and leaves at the end", () => {
+test("what waits is bounded, and leaves at the end", () => {
   const { sender, topics, flood } = startWithSlowBroker();
   const accepted = Array.from({ length: 20 }, (_, at) => flood(`eve-${at}`))
     .flat()
