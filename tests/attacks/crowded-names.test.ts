@@ -75,14 +75,15 @@ async function pausesBefore(texts: readonly string[]): Promise<readonly number[]
     },
     keyring: createKeyring(alice, clock.monotonicMs),
     myName: alice.name,
+    tierOf: () => "new",
     isNeedless: () => false,
-    open({ kind }) {
+    open() {
       counts.push(pauses);
-      return { type: "dropped", reason: "invalid", kind };
+      return { type: "dropped", reason: "invalid" };
     },
-    onVerdict: () => {},
+    onRefused: () => {},
   });
-  await Promise.all(texts.map((text) => inbox.receive(social, text, { path: "mesh" })));
+  await Promise.all(texts.map((text) => inbox.add(social, text, { path: "mesh" })));
   return counts;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Messages that name an unknown id wait until the id is known (src/nara/runtime/postponed.ts).
+ * Messages that name an unknown id wait until the id is known (src/nara/runtime/inbox.ts).
  * Attackers must not gain anything from this.
  */
 import { expect, test } from "vitest";

@@ -4,7 +4,7 @@ import type { Plaza, PlazaFrame } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { inboxLimits } from "../../src/nara/runtime/inbox-drops.ts";
+import { inboxLimits } from "../../src/nara/runtime/inbox.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { inventedNara } from "../support/invented-nara.ts";

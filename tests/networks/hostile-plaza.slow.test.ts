@@ -18,6 +18,7 @@ import {
 } from "../../src/nara/events/sync-event.ts";
 import { isValidPeerName } from "../../src/nara/identity/names.ts";
 import type { Nara } from "../../src/nara/nara.ts";
+import { inboxLimits } from "../../src/nara/runtime/inbox.ts";
 import { decodeHowdy, encodeHowdy } from "../../src/nara/services/presence/howdy.ts";
 import { decodeNewspaper, encodeNewspaper } from "../../src/nara/services/presence/newspaper.ts";
 import { maxPins } from "../../src/nara/trust/keyring.ts";
@@ -271,57 +272,18 @@ test("messages that arrive faster than a nara reads them are limited by number a
   const { hostilePlaza, network, victim } = await createScene();
   const full = (): number => victim.runtime.drops.of("inbox_full");
   for (let index = 0; index < 6000; index++) hostilePlaza.deliver("nara/plaza/chau", utf8("{}"));
-  expect(full()).toBeGreaterThanOrEqual(5000);
-  expect(full()).toBeLessThanOrEqual(5250);
+  expect(full()).toBeGreaterThanOrEqual(6000 - inboxLimits.messages);
   await network.clock.settle();
+  const droppedBefore = full();
   const large = utf8(`"${"x".repeat(200_000)}"`);
   for (let index = 0; index < 100; index++) hostilePlaza.deliver("nara/plaza/chau", large);
   const dropped = full();
-  expect(dropped).toBeGreaterThanOrEqual(5095);
+  expect(dropped - droppedBefore).toBeGreaterThanOrEqual(95);
   await network.clock.settle();
   hostilePlaza.deliver("nara/plaza/chau", large);
   await network.clock.settle();
   expect(full()).toBe(dropped);
   expect(network.errors).toEqual([]);
-});
-
-test("messages that name a nara have their own room in its inbox", async () => {
-  const { hostilePlaza, victim } = await createScene();
-  const droppedBy = (count: number, name: string, firstNumber: number): number => {
-    const before = victim.runtime.drops.of("inbox_full");
-    for (let index = 0; index < count; index++)
-      hostilePlaza.deliver("nara/plaza/chau", utf8(`["${name}",${firstNumber + index}]`));
-    return victim.runtime.drops.of("inbox_full") - before;
-  };
-  expect(droppedBy(5000, victim.name, 0)).toBe(0);
-  expect(droppedBy(5000, "somebody", 0)).toBe(0);
-  // A full room loses half of its own messages. The other room stays full.
-  expect(droppedBy(1, "somebody", 5000)).toBe(2501);
-  expect(droppedBy(1, victim.name, 5000)).toBe(2501);
-  expect(droppedBy(2500, "somebody", 5001)).toBe(0);
-  expect(droppedBy(1, "somebody", 7501)).toBe(2501);
-});
-
-test("howdys to others do not displace the howdys to a nara, even if they mention it", async () => {
-  const { hostilePlaza, victim } = await createScene();
-  const deliver = (to: string, number: number) => {
-    const howdy = { From: "somebody", To: to, Seq: number, Observations: { [victim.name]: {} } };
-    hostilePlaza.deliver("nara/plaza/howdy", utf8(JSON.stringify(howdy).padEnd(28_000)));
-  };
-  // Each half fits into one room.
-  for (let number = 0; number < 18; number++) {
-    deliver(victim.name, number);
-    deliver("zed", number);
-  }
-  expect(victim.runtime.drops.of("inbox_full")).toBe(0);
-});
-
-test("messages on the topics of a nara use its own room, also without its name in the text", async () => {
-  const { hostilePlaza, victim } = await createScene();
-  for (let number = 0; number < 5000; number++)
-    hostilePlaza.deliver("nara/plaza/chau", utf8(`[${number}]`));
-  hostilePlaza.deliver(`nara/ledger/${victim.name}/request`, utf8('{"from":"somebody"}'));
-  expect(victim.runtime.drops.of("inbox_full")).toBe(0);
 });
 
 test("remembering a part of a message does not keep the whole message in memory", async () => {

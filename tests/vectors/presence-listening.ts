@@ -2,35 +2,37 @@
  * Sends one recorded message through the real receive stages of a nara, at the time of the
  * recording.
  */
-
 import { hexToBytes } from "@noble/hashes/utils.js";
 import { expect } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
-import { createBoundedSet } from "../../src/nara/base/bounded-map.ts";
+import { noMesh } from "../../src/adapters/no-mesh.ts";
+import type { Log } from "../../src/nara/base/ports.ts";
 import { decodeBase64, encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
-import { createLedger } from "../../src/nara/ledger/ledger.ts";
+import type { SyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { LifeSummary } from "../../src/nara/life/fold.ts";
 import { zeroStatus } from "../../src/nara/neighbours/status.ts";
 import {
+  type AnyBehaviour,
   type Behaviour,
+  createRegistry,
   type EventBehaviour,
-  frozen,
   type Message,
-  proceed,
-  type StageTools,
 } from "../../src/nara/runtime/behaviour.ts";
-import { createClockSkew } from "../../src/nara/runtime/clock-skew.ts";
-import { createEventReader } from "../../src/nara/runtime/event-reader.ts";
-import { prepare, runReceive } from "../../src/nara/runtime/pipelines.ts";
+import { createCalls } from "../../src/nara/runtime/emitter.ts";
+import { createHandlers } from "../../src/nara/runtime/handlers.ts";
+import { createLogger } from "../../src/nara/runtime/log.ts";
+import { createMemory } from "../../src/nara/runtime/memory.ts";
+import { createReceiver } from "../../src/nara/runtime/receiver.ts";
+import type { EventArrival } from "../../src/nara/runtime/service.ts";
 import {
   encodeNewspaper,
   newspaperStatusText,
   newspaperTopic,
 } from "../../src/nara/services/presence/newspaper.ts";
-import { createEventGate } from "../../src/nara/trust/gate.ts";
-import { createIntake, type TakenEvent } from "../../src/nara/trust/intake.ts";
-import { createKeyring, type Keyring } from "../../src/nara/trust/keyring.ts";
+import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
+import type { TakenEvent } from "../../src/nara/trust/intake.ts";
+import type { Keyring } from "../../src/nara/trust/keyring.ts";
 import { createNetwork } from "../support/network.ts";
 import type { Person } from "./signers.ts";
 import { vectors } from "./support.ts";
@@ -87,58 +89,42 @@ export function listeningAs(name: string): Listening {
     id: personNamed(name)?.id ?? "id-of-the-listener",
     publicKey: encodeBase64(keyPair.publicKey),
   };
-  const keyring = createKeyring(me, () => 0);
-  const tierOf = () => "new" as const;
-  const tools: StageTools = {
-    me,
-    keyPair,
-    keyring,
-    clock: {
-      nowNs: () => BigInt(nowS) * 1_000_000_000n,
-      monotonicMs: () => 0,
-      after: never,
-      yieldToEventLoop: never,
-    },
-    verifiedIds: createBoundedSet(100),
-    clockSkew: createClockSkew(),
-    verify: async (claim) => (await crypto.verify([claim]))[0] ?? false,
-    publish: () => true,
-    sendToPeer: () => {},
-    isWithinRate: () => true,
-    deliver: () => proceed,
+  const clock = createVirtualClock({ startNs: BigInt(nowS) * 1_000_000_000n });
+  const ports = { clock, crypto, mesh: noMesh };
+  const personality = { agreeableness: 50, sociability: 50, chill: 50 };
+  const identity = { soulText: "", personality };
+  const memory = createMemory({ me, ports, identity, capacity: 100 });
+  const log: Log = ({ text }) => expect.fail(text);
+
+  const receive = async (behaviour: AnyBehaviour, topic: string, text: string) => {
+    const heard: { message?: Message; taken?: TakenEvent } = {};
+    const eventHandlers = createHandlers<[SyncEvent, EventArrival]>(log);
+    const messageHandlers = createHandlers<[Message]>(log);
+    eventHandlers.add(behaviour.kind, "test", (event, arrival) => {
+      heard.taken = { event, ...arrival };
+    });
+    messageHandlers.add(behaviour.kind, "test", (message) => {
+      heard.message = message;
+    });
+    const receiver = createReceiver({
+      me,
+      ports,
+      personality,
+      memory,
+      registry: createRegistry([behaviour]),
+      calls: createCalls(clock),
+      eventHandlers,
+      messageHandlers,
+      log: createLogger(log, "test"),
+    });
+    receiver.receiveFrame({ topic, payload: utf8(text), retained: false });
+    await receiver.settled();
+    return heard;
   };
   return {
-    keyring,
-    async hear(kind, topic, text) {
-      const arrival = { path: "plaza", topic, retained: false } as const;
-      const decoded = kind.envelope.decode(text, { topic, atNs: tools.clock.nowNs() });
-      if (!decoded.ok) return undefined;
-      const { message, signedBytes } = decoded.value;
-      const erased = kind as unknown as Behaviour;
-      const context = { message: frozen(message), signedBytes, behaviour: erased, arrival, tools };
-      if (prepare(context).type !== "continue") return undefined;
-      const received = await runReceive(context);
-      return received.ok ? (received.value as typeof message) : undefined;
-    },
-    async hearEvent(kind, text) {
-      const taken: TakenEvent[] = [];
-      const { clock, verifiedIds, isWithinRate } = tools;
-      const intake = createIntake({
-        gate: createEventGate({ clock, crypto, keyring, tierOf, me: name }),
-        me: name,
-        tierOf,
-        ledger: createLedger({ capacity: 100 }),
-        keyring,
-        personality: { agreeableness: 50, sociability: 50, chill: 50 },
-        countDrop: () => {},
-        onTaken: (event) => void taken.push(event),
-      });
-      const read = createEventReader({ intake, me: name, verifiedIds, isWithinRate });
-      const topic = kind.plaza?.filter ?? "";
-      const opened = read(kind, text, { path: "plaza", topic, retained: false });
-      if (opened.type === "opened") await opened.finish();
-      return taken[0];
-    },
+    keyring: memory.keyring,
+    hear: async (kind, topic, text) => (await receive(kind, topic, text)).message as never,
+    hearEvent: async (kind, text) => (await receive(kind, kind.plaza?.filter ?? "", text)).taken,
   };
 }
 
@@ -194,8 +180,4 @@ function newspaperOf(person: Person): Uint8Array {
   });
   const signature = encodeBase64(keyPairOf(person).sign(utf8(statusText)));
   return utf8(encodeNewspaper({ from: person.name, statusText, signature }));
-}
-
-function never(): never {
-  throw new Error("a receive stage asked for a timer");
 }

@@ -14,7 +14,6 @@ import type { Clock, KeyPair, PlazaQos, SignatureClaim } from "../base/ports.ts"
 import type { EventKind } from "../events/event-kind.ts";
 import type { EventKindName, Payloads } from "../events/sync-event.ts";
 import type { Keyring } from "../trust/keyring.ts";
-import type { ClockSkew } from "./clock-skew.ts";
 
 /**
  * A message that a nara sends or receives, independent of its envelope. Messages are immutable, so
@@ -123,17 +122,6 @@ export interface PlazaTopic<Payload = unknown> {
   topic(message: Message<Payload>): string;
 }
 
-/**
- * What happens if a message cannot be delivered to a peer:
- *
- * | strategy | |
- * |---|---|
- * | drop | nothing. The sender of a call gets the reason |
- * | log | the reason is logged |
- * | retry | it is sent again after 2.5, 8 and 30 s |
- */
-export type ErrorStrategy = "drop" | "log" | "retry";
-
 export interface Behaviour<Payload = unknown> {
   readonly type: "message";
   readonly kind: string;
@@ -141,7 +129,8 @@ export interface Behaviour<Payload = unknown> {
   readonly plaza: PlazaTopic<Payload> | undefined;
   readonly emit: readonly EmitStage[];
   readonly receive: readonly ReceiveStage[];
-  readonly onError: ErrorStrategy;
+  /** If a peer is unreachable, the message is sent again after 2.5, 8 and 30 s. */
+  readonly isRetried: boolean;
   /** If a peer has no address, messages of this kind go to it over the plaza. */
   readonly alsoOverPlaza: boolean;
   /** The kind of message with which the receiver answers. */
@@ -152,6 +141,13 @@ export interface BehaviourWithAnswer<Payload = unknown, Answer = unknown>
   extends Behaviour<Payload> {
   readonly answer: Behaviour<Answer>;
 }
+
+export type CallRefusal =
+  | { readonly type: "timed-out" }
+  | { readonly type: "not-sent"; readonly why: string }
+  | { readonly type: "stopped" };
+
+export type CallOutcome<Answer = unknown> = Outcome<Message<Answer>, CallRefusal>;
 
 /** The arguments of {@link behaviour}. Some of them have defaults. */
 export type BehaviourParts<Payload> = Pick<Behaviour<Payload>, "envelope" | "emit" | "receive"> &
@@ -165,7 +161,7 @@ export function behaviour<Payload>(
     type: "message",
     kind,
     plaza: undefined,
-    onError: "drop",
+    isRetried: false,
     alsoOverPlaza: false,
     ...parts,
   };
@@ -174,7 +170,7 @@ export function behaviour<Payload>(
 // ── Stages: the steps of a behaviour's way out and in ─────────────────────────────────────────
 
 export type StageResult =
-  /** Continue with the next stage. If there is a `message`, it replaces the old one. */
+  /** Continue with the next stage. An emit stage may replace the message with `message`. */
   | { readonly type: "continue"; readonly message?: Message }
   /**
    * The message is refused for a known reason, which is counted. This is not an error. If there is
@@ -200,27 +196,20 @@ export interface Self {
   readonly publicKey: string;
 }
 
-/** Functions and data for stages. */
+/** What the receiver gives to receive stages. */
 export interface StageTools {
   readonly me: Self;
-  readonly keyPair: KeyPair;
-  readonly clock: Clock;
+  readonly clock: Pick<Clock, "nowNs">;
   readonly keyring: Keyring;
   /** Ids of the messages that were verified and accepted before. */
   readonly verifiedIds: { has(id: string): boolean; add(id: string): void };
-  readonly clockSkew: ClockSkew;
+  /** @param aheadMs time of arrival by this clock, minus the time at which the author sent it */
+  noteSkew(author: string, aheadMs: number): void;
   /**
    * Verifies one signature. All signatures that are requested in one turn of the event loop are
    * verified together.
    */
   verify(claim: SignatureClaim): Promise<boolean>;
-  /** Returns false if the plaza is not open. The message is lost then, as in the reference. */
-  publish(topic: string, text: string, qos: PlazaQos): boolean;
-  /**
-   * Sends a runtime message to a peer over the mesh, or over the plaza if the peer has no address and
-   * the behaviour allows it. If that fails, the call that it belongs to fails, too.
-   */
-  sendToPeer(message: Message, behaviour: Behaviour): void;
   /**
    * Counts a message for `key`. Returns false if there are more than `perMinute` in a minute. Anybody
    * can publish old messages again, so those have a limit of their own.
@@ -228,17 +217,25 @@ export interface StageTools {
    * @param sentNs when its author sent it, Unix nanoseconds. Default: now
    */
   isWithinRate(key: string, perMinute: number, sentNs?: bigint): boolean;
-  /** Calls all handlers of this kind of message. */
-  deliver(message: Message): StageResult;
 }
 
-export interface StageContext {
+/** What the emitter gives to emit stages. */
+export interface EmitTools {
+  readonly keyPair: KeyPair;
+  /** Returns false if the plaza is not open. The message is lost then, as in the reference. */
+  publish(topic: string, text: string, qos: PlazaQos): boolean;
+  /**
+   * Sends a runtime message to a peer over the mesh, or over the plaza if the peer has no address and
+   * the behaviour allows it. If that fails, the call that it belongs to fails, too.
+   */
+  sendToPeer(message: Message, behaviour: Behaviour): void;
+  /** Calls this nara's handlers for this kind of message. */
+  deliver(message: Message): void;
+}
+
+export interface ReceiveContext {
   readonly message: Message;
-  readonly behaviour: Behaviour;
   readonly tools: StageTools;
-}
-
-export interface ReceiveContext extends StageContext {
   readonly arrival: Arrival;
   /** The bytes that the signature covers. */
   readonly signedBytes: Uint8Array;
@@ -248,7 +245,7 @@ export interface ReceiveContext extends StageContext {
 
 export interface EmitStage {
   readonly name: string;
-  run(context: StageContext): StageResult;
+  run(context: { message: Message; behaviour: Behaviour; tools: EmitTools }): StageResult;
 }
 
 export interface ReceiveStage {
@@ -270,3 +267,48 @@ export type EventBehaviour<Kind extends EventKindName = EventKindName> = Pick<
   EventKind<Payloads[Kind], Kind>,
   "type" | "kind" | "plaza"
 >;
+
+// ── The registry ─────────────────────────────────────────────────────────────────────────────
+
+export type AnyBehaviour = Behaviour | EventBehaviour;
+
+export type Registry = ReturnType<typeof createRegistry>;
+
+/**
+ * Finds behaviours by kind or by topic.
+ *
+ * @throws Error if a kind or a topic is declared twice, which is a mistake in the program
+ */
+export function createRegistry(behaviours: readonly AnyBehaviour[]) {
+  const kinds = new Map<string, AnyBehaviour>();
+  const byTopic = new Map<string, AnyBehaviour>();
+  const byPrefix = new Map<string, AnyBehaviour>();
+  const filters: string[] = [];
+  /** Adds a behaviour and its answer, unless they are known. One service may send what another one answers. */
+  const add = (behaviour: AnyBehaviour): void => {
+    if (kinds.get(behaviour.kind) === behaviour) return;
+    if (behaviour.type === "message" && behaviour.answer) add(behaviour.answer);
+    if (kinds.has(behaviour.kind)) throw new Error(`${behaviour.kind} is declared twice`);
+    kinds.set(behaviour.kind, behaviour);
+    const filter = behaviour.plaza?.filter;
+    if (filter === undefined) return;
+    const places = filter.endsWith("/#") ? byPrefix : byTopic;
+    const place = filter.endsWith("/#") ? filter.slice(0, -1) : filter;
+    if (places.has(place)) throw new Error(`two kinds have the topic ${filter}`);
+    places.set(place, behaviour);
+    filters.push(filter);
+  };
+  behaviours.forEach(add);
+  return {
+    /** The topic filters to subscribe to. */
+    filters,
+    add,
+    ofKind: (kind: string) => kinds.get(kind),
+    ofTopic(topic: string): AnyBehaviour | undefined {
+      const exactMatch = byTopic.get(topic);
+      if (exactMatch !== undefined) return exactMatch;
+      for (const [prefix, behaviour] of byPrefix) if (topic.startsWith(prefix)) return behaviour;
+      return undefined;
+    },
+  };
+}

@@ -1,7 +1,7 @@
 /** Signs and sends the events and messages of this nara. */
-import type { DropCounters } from "../base/drops.ts";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
-import type { Cancel, Clock } from "../base/ports.ts";
+
+import { accept, errorMessage, type Outcome, refuse } from "../base/outcome.ts";
+import type { Cancel, Clock, KeyPair } from "../base/ports.ts";
 import { utf8 } from "../codec/utf8.ts";
 import {
   type EventKindName,
@@ -14,58 +14,91 @@ import {
   whyInvalid,
 } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
-import type { Ledger } from "../ledger/ledger.ts";
 import { alreadyChecked } from "../ledger/ledger-types.ts";
-import type { IgnoredTeases } from "../trust/intake.ts";
+import type { Mesh } from "../mesh/mesh.ts";
 import { remembers } from "../trust/personality-filter.ts";
 import {
+  type AnyBehaviour,
   type Behaviour,
+  type CallOutcome,
+  type CallRefusal,
   type Draft,
+  type EmitStage,
+  type EmitTools,
   type EventBehaviour,
+  fail,
+  frozen,
   type Message,
   namePrefix,
-  type StageTools,
+  type Registry,
+  type Self,
+  type StageResult,
 } from "./behaviour.ts";
+import type { Handlers } from "./handlers.ts";
 import type { Logger } from "./log.ts";
-import { runEmit } from "./pipelines.ts";
-import type { PlazaConnection } from "./plaza-connection.ts";
-import type { AnyBehaviour, Registry } from "./registry.ts";
+import type { Memory } from "./memory.ts";
+import { type PlazaConnection, peerTopic } from "./plaza-connection.ts";
 import type { Addressee, EmitEventOptions, EmitOptions, ServiceContext } from "./service.ts";
 
-export interface EmitterParts {
-  readonly clock: Pick<Clock, "nowNs">;
-  readonly tools: StageTools;
-  readonly registry: Registry;
-  readonly ledger: Ledger;
+export interface EmitterDeps {
+  readonly me: Self;
+  readonly keyPair: KeyPair;
+  readonly clock: Pick<Clock, "nowNs" | "after">;
   /** Decides which of its own events the nara remembers. */
   readonly personality: Personality;
-  readonly ignoredTeases: IgnoredTeases;
+  readonly memory: Memory;
+  readonly registry: Registry;
   readonly calls: Calls;
-  readonly drops: DropCounters;
+  readonly connection: Pick<PlazaConnection, "publish">;
+  readonly mesh: Pick<Mesh, "peers" | "client">;
+  readonly messageHandlers: Handlers<[Message]>;
   readonly log: Logger;
   /** In read-only mode, a nara only sends answers. */
   isReadOnly(): boolean;
   /** A nara that stops says chau. A later event would show others that it is online again. */
   isStopping(): boolean;
-  publish: PlazaConnection["publish"];
-  /** Called for each event that this nara emits. */
-  onEmitted(event: SyncEvent): void;
 }
 
 export type Emitter = Pick<ServiceContext, "emit" | "sign" | "publish" | "call">;
 
-export function createEmitter(parts: EmitterParts): Emitter {
-  const { clock, tools, registry, ledger, calls, drops, isReadOnly } = parts;
-  const { me, keyPair } = tools;
+/**
+ * Delays before a refused message is sent again. In this time, a nara that has just started receives
+ * the howdys and newspapers that contain the keys of others.
+ */
+const retryDelaysMs = [2500, 8000, 30_000];
+
+export function createEmitter(deps: EmitterDeps): Emitter {
+  const { me, keyPair, clock, registry, calls, connection, mesh, log, isReadOnly } = deps;
+  const { keyring, ledger, lives, ignoredTeases, drops } = deps.memory;
+
+  const tools: EmitTools = {
+    keyPair,
+    publish: (topic, text, qos) => connection.publish(topic, utf8(text), qos),
+    sendToPeer(message, { envelope, isRetried, alsoOverPlaza }) {
+      const text = envelope.encode(message);
+      const hasNoAddress = alsoOverPlaza && mesh.peers.addressesOf(message.to).length === 0;
+      if (hasNoAddress && tools.publish(peerTopic(message.to), text, 0)) return;
+      const send = async ([delayMs, ...laterMs]: readonly number[]): Promise<void> => {
+        const why = await mesh.client.sendMessage(message.toId, text, message.to);
+        if (why === undefined) return;
+        if (delayMs !== undefined) return void clock.after(delayMs, () => void send(laterMs));
+        if (isRetried) log.warn(`${message.kind} did not reach ${message.to}: ${why}`);
+        calls.cancel(callId(message.id, message.to), { type: "not-sent", why });
+      };
+      void send(isRetried ? retryDelaysMs : []);
+    },
+    deliver: (message) => deps.messageHandlers.deliver(message.kind, message),
+  };
 
   const refusalToEmit = (behaviour: AnyBehaviour, isAnswer: boolean): string | undefined => {
-    if (!registry.has(behaviour)) return `no service declares ${behaviour.kind}`;
+    if (registry.ofKind(behaviour.kind) !== behaviour)
+      return `no service declares ${behaviour.kind}`;
     return !isAnswer && isReadOnly() ? "this nara is in read-only mode" : undefined;
   };
 
   const publish: Emitter["publish"] = ({ plaza }, event) => {
     if (plaza === undefined || isReadOnly()) return;
-    parts.publish(plaza.filter, utf8(encodeSyncEvent(event as SyncEvent)), plaza.qos);
+    tools.publish(plaza.filter, encodeSyncEvent(event as SyncEvent), plaza.qos);
   };
 
   const sign: Emitter["sign"] = (behaviour, payload, { atNs = clock.nowNs() } = {}) => {
@@ -80,19 +113,19 @@ export function createEmitter(parts: EmitterParts): Emitter {
     payload: Partial<Payloads[Kind]>,
     options: EmitEventOptions,
   ): Outcome<SyncEventOf<Kind>> => {
-    if (parts.isStopping() && behaviour.kind !== "chau") return refuse("this nara is stopping");
+    if (deps.isStopping() && behaviour.kind !== "chau") return refuse("this nara is stopping");
     const signed = sign(behaviour, payload, options);
     if (!signed.ok) return signed;
     const event = signed.value as SyncEvent;
-    parts.onEmitted(event);
-    if (remembers(parts.personality, event)) {
+    lives.takeEvent(event);
+    if (remembers(deps.personality, event)) {
       const added = ledger.add(alreadyChecked(event));
       if (!added.ok) {
         drops.count(added.refusal);
         return added;
       }
-    } else if (parts.ignoredTeases.isWanted(event)) {
-      parts.ignoredTeases.add(event);
+    } else if (ignoredTeases.isWanted(event)) {
+      ignoredTeases.add(event);
     }
     if (behaviour.plaza?.isPublished?.(signed.value.payload) !== false) {
       publish(behaviour, signed.value);
@@ -102,9 +135,7 @@ export function createEmitter(parts: EmitterParts): Emitter {
 
   /** The value of `toId`. It must not point to another nara, which would accept a forwarded copy. */
   const signedReceiver = ({ name, id }: Addressee): string =>
-    id.startsWith(namePrefix) || (tools.keyring.nameOfId(id) ?? name) !== name
-      ? namePrefix + name
-      : id;
+    id.startsWith(namePrefix) || (keyring.nameOfId(id) ?? name) !== name ? namePrefix + name : id;
 
   const draftOf = <Payload>(
     behaviour: Behaviour<Payload>,
@@ -128,15 +159,30 @@ export function createEmitter(parts: EmitterParts): Emitter {
   ): Outcome<Message<Payload>> => {
     const why = refusalToEmit(behaviour, draft.inReplyTo !== "");
     if (why !== undefined) return refuse(why);
-    const outcome = runEmit(behaviour, draft, tools);
-    if (outcome.ok) return outcome;
-    const { refusal } = outcome;
-    if (refusal.type === "drop") {
-      drops.count(refusal.reason);
-      return refuse(refusal.reason);
+    const id = behaviour.envelope.id(draft);
+    let message: Message<Payload> = frozen({ ...draft, id, contentKey: "", signature: "" });
+    for (const stage of behaviour.emit) {
+      const result = runStage(stage, message, behaviour);
+      if (result.type === "drop") {
+        drops.count(result.reason);
+        return refuse(result.reason);
+      }
+      if (result.type === "fail") {
+        log.warn(`${behaviour.kind} was not sent: ${result.error}`);
+        return refuse(result.error);
+      }
+      // A stage only replaces a message by a more complete copy, so its payload keeps its type.
+      if (result.message !== undefined) message = frozen(result.message as Message<Payload>);
     }
-    parts.log.warn(`${behaviour.kind} was not sent: ${refusal.error}`);
-    return refuse(refusal.error);
+    return accept(message);
+  };
+
+  const runStage = (stage: EmitStage, message: Message, behaviour: Behaviour): StageResult => {
+    try {
+      return stage.run({ message, behaviour, tools });
+    } catch (error) {
+      return fail(`${stage.name}: ${errorMessage(error)}`);
+    }
   };
 
   const emit = (
@@ -167,29 +213,15 @@ export function createEmitter(parts: EmitterParts): Emitter {
   };
 }
 
-export type CallRefusal =
-  | { readonly type: "timed-out" }
-  | { readonly type: "not-sent"; readonly why: string }
-  | { readonly type: "stopped" };
-
-export type CallOutcome<Answer = unknown> = Outcome<Message<Answer>, CallRefusal>;
-
 /** The id of a message does not cover its receiver, so equal calls to two peers can have the same one. */
-export const callId = (messageId: string, peerName: string): string => `${messageId} ${peerName}`;
+const callId = (messageId: string, peerName: string): string => `${messageId} ${peerName}`;
 
 /**
  * A call is a message to one peer that expects an answer. The answer must come from this peer and
  * have the declared kind. The reference accepts answers from anybody
  * (docs/reference/differences.md, Runtime messages).
  */
-export interface Calls {
-  /** Waits for an answer of this kind to the call `id`. Must be called before the message is sent. */
-  expect(id: string, kind: string, timeoutMs: number): Promise<CallOutcome>;
-  /** Passes a verified answer to the call that waits for it. Returns false if there is none. */
-  answer(message: Message): boolean;
-  cancel(id: string, refusal: CallRefusal): void;
-  cancelAll(): void;
-}
+export type Calls = ReturnType<typeof createCalls>;
 
 interface Pending {
   readonly kind: string;
@@ -197,7 +229,7 @@ interface Pending {
   readonly stopTimer: Cancel;
 }
 
-export function createCalls(clock: Clock): Calls {
+export function createCalls(clock: Pick<Clock, "after">) {
   const pending = new Map<string, Pending>();
 
   const settle = (id: string, outcome: CallOutcome): void => {
@@ -209,18 +241,20 @@ export function createCalls(clock: Clock): Calls {
   };
 
   return {
-    expect: (id, kind, timeoutMs) =>
-      new Promise((resolve) => {
+    /** Waits for an answer of this kind to the call `id`. Must be called before the message is sent. */
+    expect: (id: string, kind: string, timeoutMs: number) =>
+      new Promise<CallOutcome>((resolve) => {
         const stopTimer = clock.after(timeoutMs, () => settle(id, refuse({ type: "timed-out" })));
         pending.set(id, { kind, settle: resolve, stopTimer });
       }),
-    answer(message) {
+    /** Passes a verified answer to the call that waits for it. Returns false if there is none. */
+    answer(message: Message): boolean {
       const id = callId(message.inReplyTo, message.from);
       if (pending.get(id)?.kind !== message.kind) return false;
       settle(id, accept(message));
       return true;
     },
-    cancel: (id, refusal) => settle(id, refuse(refusal)),
+    cancel: (id: string, refusal: CallRefusal) => settle(id, refuse(refusal)),
     cancelAll() {
       for (const id of [...pending.keys()]) settle(id, refuse({ type: "stopped" }));
     },

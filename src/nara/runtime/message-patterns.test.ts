@@ -26,19 +26,21 @@ test("a service that lists a request can send its answer", async () => {
 });
 
 test.for([
-  { onError: "drop", tries: 1, logLines: 0 },
-  { onError: "log", tries: 1, logLines: 1 },
-  { onError: "retry", tries: 4, logLines: 1 },
-] as const)("an unreachable peer with the strategy $onError", async ({ onError, ...expected }) => {
-  const greeting = meshRequest("greeting", words, { perMinute: 1, onError });
-  const greeter = service("greeter", [greeting], ({ emit }) => ({ emit }));
-  let tries = 0;
-  const mesh = { send: async () => `try ${++tries} failed` };
-  const mock = createMockRuntime({ services: [greeter], crypto, mesh });
-  greeter.running.emit(greeting, hello, { to: mock.peer("bob") });
-  await mock.clock.advance(60_000);
-  expect({ tries, logLines: mock.log.length }).toEqual(expected);
-});
+  { isRetried: false, tries: 1, logLines: 0 },
+  { isRetried: true, tries: 4, logLines: 1 },
+] as const)(
+  "an unreachable peer if isRetried is $isRetried",
+  async ({ isRetried, ...expected }) => {
+    const greeting = meshRequest("greeting", words, { perMinute: 1, isRetried });
+    const greeter = service("greeter", [greeting], ({ emit }) => ({ emit }));
+    let tries = 0;
+    const mesh = { send: async () => `try ${++tries} failed` };
+    const mock = createMockRuntime({ services: [greeter], crypto, mesh });
+    greeter.running.emit(greeting, hello, { to: mock.peer("bob") });
+    await mock.clock.advance(60_000);
+    expect({ tries, logLines: mock.log.length }).toEqual(expected);
+  },
+);
 
 /** A nara that has one public and one local kind of message. */
 async function startListener() {

@@ -30,7 +30,6 @@ import {
   type Draft,
   drop,
   type Envelope,
-  type ErrorStrategy,
   type Message,
   type ReceiveStage,
 } from "./behaviour.ts";
@@ -61,7 +60,7 @@ interface CheckOptions {
 interface MeshOptions extends CheckOptions {
   /** Only for payloads that are larger than usual. */
   readonly limits?: JsonLimits;
-  readonly onError?: ErrorStrategy;
+  readonly isRetried?: boolean;
   readonly alsoOverPlaza?: boolean;
 }
 

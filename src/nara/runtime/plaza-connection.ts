@@ -194,3 +194,47 @@ export function createPlazaConnection(parts: PlazaConnectionParts): PlazaConnect
  * subscribes to it. The reference does not know it.
  */
 export const peerTopic = (name: string): string => `nara/peer/${name}`;
+
+const echoIntervalMs = 10_000;
+const echoForm = /^{"echo":(\d{1,15})}$/;
+
+/**
+ * An echo is a probe that a nara publishes to itself. Like all other messages, it passes the broker,
+ * the socket and the inbox. If it is lost or late, they are too (life/listening.ts).
+ *
+ * @param inboxHandled resolves when the inbox has handled what is waiting now
+ * @param onLost an echo has not come back before the next one
+ */
+export function createEchoes(
+  clock: Pick<Clock, "monotonicMs">,
+  inboxHandled: () => Promise<void>,
+  onLost: () => void,
+) {
+  let last = { number: 0, sentAtMs: -Infinity, isBack: true };
+
+  const passInbox = async (number: number): Promise<void> => {
+    await inboxHandled();
+    if (number === last.number) last = { ...last, isBack: true };
+  };
+
+  return {
+    /**
+     * Sends an echo, unless the last one is too recent. Call it every few seconds while it matters.
+     *
+     * @param publish publishes on this nara's `peerTopic`. If it returns false, only the inbox is probed
+     */
+    send(publish: (text: string) => boolean): void {
+      if (clock.monotonicMs() - last.sentAtMs < echoIntervalMs) return;
+      if (!last.isBack) onLost();
+      const number = last.number + 1;
+      last = { number, sentAtMs: clock.monotonicMs(), isBack: false };
+      if (!publish(JSON.stringify({ echo: number }))) void passInbox(number);
+    },
+    /** Takes a message on this nara's `peerTopic`. @returns false if it is no echo */
+    receive(text: string): boolean {
+      const [, number] = echoForm.exec(text) ?? [];
+      if (number !== undefined) void passInbox(Number(number));
+      return number !== undefined;
+    },
+  };
+}

@@ -8,10 +8,9 @@ import { noServer } from "../base/server-api.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Identity } from "../identity/identity.ts";
 import type { Vault } from "../identity/seal.ts";
-import type { Message, Self } from "./behaviour.ts";
+import type { AnyBehaviour, Message, Self } from "./behaviour.ts";
 import type { Handlers } from "./handlers.ts";
 import { createLogger, type Logger } from "./log.ts";
-import type { AnyBehaviour } from "./registry.ts";
 import type {
   EventArrival,
   Service,

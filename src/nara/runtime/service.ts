@@ -33,10 +33,16 @@ import type { Keyring } from "../trust/keyring.ts";
 import type { Trust } from "../trust/trust.ts";
 import type { UserData } from "../user-data/user-data.ts";
 import type { Airmail } from "./airmail.ts";
-import type { Behaviour, BehaviourWithAnswer, EventBehaviour, Message, Self } from "./behaviour.ts";
-import type { CallOutcome } from "./emitter.ts";
+import type {
+  AnyBehaviour,
+  Behaviour,
+  BehaviourWithAnswer,
+  CallOutcome,
+  EventBehaviour,
+  Message,
+  Self,
+} from "./behaviour.ts";
 import type { Logger } from "./log.ts";
-import type { AnyBehaviour } from "./registry.ts";
 import type { ServiceApi } from "./service-api.ts";
 import type { NaraSettings } from "./settings.ts";
 

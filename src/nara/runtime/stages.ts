@@ -41,7 +41,7 @@ export const toPlaza: EmitStage = {
   },
 };
 
-/** Sends the message to its receiver (`StageTools.sendToPeer`). */
+/** Sends the message to its receiver (`EmitTools.sendToPeer`). */
 export const toPeer: EmitStage = {
   name: "transport: peer",
   run({ message, behaviour, tools }) {
@@ -56,7 +56,10 @@ export const toPeer: EmitStage = {
 /** Calls the handlers of this nara. Some kinds of messages are only used within one nara. */
 export const toListeners: EmitStage = {
   name: "notify",
-  run: ({ message, tools }) => tools.deliver(message),
+  run({ message, tools }) {
+    tools.deliver(message);
+    return proceed;
+  },
 };
 
 // ── Receive ─────────────────────────────────────────────────────────────────────────────────
@@ -89,7 +92,7 @@ export const notFromFuture: ReceiveStage = {
   name: "in time",
   run({ message, tools }) {
     const ageNs = tools.clock.nowNs() - message.tsNs;
-    tools.clockSkew.note(message.from, msOf(ageNs));
+    tools.noteSkew(message.from, msOf(ageNs));
     return ageNs < -maxFutureNs ? drop("future") : proceed;
   },
 };

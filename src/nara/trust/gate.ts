@@ -67,7 +67,7 @@ export interface EventGateParts {
   /** Name of this nara. */
   readonly me: string;
   /** Called for an event that did not come from the plaza, if the key of its author is unknown. */
-  onUnknown?(name: string): void;
+  readonly onUnknown?: ((name: string) => void) | undefined;
   /**
    * Called with the difference between this nara's clock and the author's, in milliseconds. It
    * includes the time that the message took.

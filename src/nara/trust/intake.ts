@@ -4,15 +4,24 @@
  * asks what is believed about a life. Long lists are divided into slices.
  * While the signatures of one slice are verified, the next one is prepared.
  */
-import { setNewest } from "../base/bounded-map.ts";
+import { createBoundedMap, createBoundedSet, setNewest } from "../base/bounded-map.ts";
 import type { DropReason, Refusal } from "../base/drops.ts";
 import { maxBatchEvents } from "../base/limits.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
 import { type Clock, type ErasedNaras, noSharing, type Sharing } from "../base/ports.ts";
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
-import { bringsKey, kindOf, mentionsOf, namesIn, type SyncEvent } from "../events/sync-event.ts";
+import {
+  bringsKey,
+  type EventKindName,
+  kindOf,
+  mentionsOf,
+  namesIn,
+  type SyncEvent,
+  type SyncEventOf,
+} from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
 import type { AddOptions, AddRefusal, Ledger } from "../ledger/ledger-types.ts";
+import type { Lives } from "../life/lives.ts";
 import type { EventGate, IntakeSource, Judgement } from "./gate.ts";
 import type { Keyring } from "./keyring.ts";
 import { remembers } from "./personality-filter.ts";
@@ -31,16 +40,12 @@ export interface IntakeParts {
   readonly tierOf: TierOf;
   /** Lets other tasks run while a long list is processed. Without it they have to wait. */
   readonly clock?: Pick<Clock, "yieldToEventLoop">;
-  /** Called for each event that passed the gate. Returns a reason if this nara knows that it is false. */
-  whyFalse?(event: SyncEvent, source: IntakeSource): DropReason | undefined;
+  /** Gets each event that its author has signed, also if the ledger has no room for it. */
+  readonly lives?: Pick<Lives, "takeEvent">;
   /** Called for each refused event. */
   countDrop(reason: DropReason): void;
-  /** Called for each event that its author has signed, also if the ledger has no room for it. */
-  onProven?(event: SyncEvent): void;
   /** Called for each event that was added to the ledger. */
   onTaken?(taken: TakenEvent): void;
-  /** Called for each event that was added to `ignoredTeases`. */
-  onIgnored?(tease: SyncEvent, source: IntakeSource): void;
 }
 
 export interface TakenEvent {
@@ -81,6 +86,15 @@ export interface Intake {
     source: IntakeSource,
     whyRefused: () => DropReason | undefined,
   ): () => Promise<Refusal | undefined>;
+  /** Sets a rule for one kind of verified event, which returns a reason if this nara knows that it is false. */
+  refuseFalse<Kind extends EventKindName>(
+    behaviour: { readonly kind: Kind },
+    rule: (event: SyncEventOf<Kind>, source: IntakeSource) => DropReason | undefined,
+  ): void;
+  /** How an event has arrived; undefined if that is forgotten, or if it is an event of this nara. */
+  arrivalOf(id: string): IntakeSource | undefined;
+  /** Whether a recent event was received from another nara than its author. */
+  isSecondHand(id: string): boolean;
 }
 
 /**
@@ -90,6 +104,10 @@ export interface Intake {
 const sliceLength = 256;
 /** Number of events that are added without a pause. Services may need a millisecond for each. */
 const addedAtOnce = 32;
+/** Zines contain the events of five minutes (events-and-ledger §7), and this is more. */
+const maxSecondHand = 20_000;
+/** The page can show how each of the latest events has arrived: at least half this many. */
+const maxArrivals = 10_000;
 
 export function createIntake(parts: IntakeParts): Intake {
   const {
@@ -104,6 +122,9 @@ export function createIntake(parts: IntakeParts): Intake {
     sharing = noSharing,
   } = parts;
   const limiter = createSubjectLimiter(observationLimits);
+  const secondHand = createBoundedSet(maxSecondHand);
+  const arrivals = createBoundedMap<IntakeSource>(maxArrivals);
+  const rules = new Map<string, (event: never, source: IntakeSource) => DropReason | undefined>();
   const isTrusted = (name: string): boolean => isTrustedTier(parts.tierOf(name));
 
   /** True if the stored report is by another nara that is not trusted. Then the new copy may replace it. */
@@ -200,13 +221,16 @@ export function createIntake(parts: IntakeParts): Intake {
       return "key_conflict";
     const refusal =
       (judged.proof === "proven" ? pinProven(judged, source) : undefined) ??
-      parts.whyFalse?.(judged.event, source);
+      // Each rule is called with events of its own kind only.
+      rules.get(judged.event.kind)?.(judged.event as never, source);
     if (refusal !== undefined) return refusal;
-    if (judged.proof === "proven") parts.onProven?.(judged.event);
+    // The own events that come back are from an earlier run, about which others are the witnesses.
+    if (judged.proof === "proven" && judged.event.emitter !== parts.me)
+      parts.lives?.takeEvent(judged.event);
     if (!remembers(personality, judged.event)) {
       if (judged.proof === "proven") {
         ignoredTeases?.add(judged.event);
-        parts.onIgnored?.(judged.event, source);
+        arrivals.set(judged.event.id, source);
       }
       return "filtered";
     }
@@ -218,6 +242,8 @@ export function createIntake(parts: IntakeParts): Intake {
     const event = sharing.keptCopyOf(judged.event);
     const outcome = ledger.add(event, options);
     if (!outcome.ok) return outcome.refusal satisfies AddRefusal;
+    arrivals.set(event.id, source);
+    if ("from" in source && source.from !== event.emitter) secondHand.add(event.id);
     // Anybody who passes the event on could have changed the id.
     const claimedId = judged.proof === "proven" && source.path === "plaza" ? judged.claimedId : "";
     parts.onTaken?.({ event, source, claimedId });
@@ -226,6 +252,9 @@ export function createIntake(parts: IntakeParts): Intake {
 
   return {
     whyNotWanted,
+    refuseFalse: ({ kind }, rule) => void rules.set(kind, rule),
+    arrivalOf: arrivals.get,
+    isSecondHand: secondHand.has,
     begin(event, source, whyRefused) {
       // An earlier event that still waits may contain the key. Checkpoints have no author.
       const lacksKey =

@@ -102,7 +102,6 @@ export const noticeOf: Partial<Record<Mail["content"]["type"], Notice>> = {
 const directOptions = {
   perMinute: 120,
   maxAgeMs: 60_000,
-  onError: "drop",
   alsoOverPlaza: true,
   limits: { ...plazaLimits, stringBytes: apiLimits.mailBytes },
 } as const;

@@ -25,8 +25,7 @@ import {
 } from "../../codec/go-types.ts";
 import { type JsonLimits, plazaLimits } from "../../codec/json-reader.ts";
 import { nonceLength, type Sealed } from "../../identity/seal.ts";
-import { drop, proceed } from "../../runtime/behaviour.ts";
-import type { CallRefusal } from "../../runtime/emitter.ts";
+import { type CallRefusal, drop, proceed } from "../../runtime/behaviour.ts";
 import { ephemeral, local, meshRequest } from "../../runtime/message-patterns.ts";
 import type { Addressee, ServiceContext } from "../../runtime/service.ts";
 
@@ -113,7 +112,7 @@ export const stashStore = meshRequest("stash:store", stashPayloads["stash:store"
 export const stashResponse = meshRequest("stash:response", stashPayloads["stash:response"], {
   perMinute: perMinute.response,
   limits: stashLimits,
-  onError: "retry",
+  isRetried: true,
 });
 export const stashRequest = meshRequest("stash:request", stashPayloads["stash:request"], {
   perMinute: perMinute.request,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createClockSkew } from "./clock-skew.ts";
+import { createClockSkew } from "./memory.ts";
 
 test("without messages, the difference is unknown", () => {
   expect(createClockSkew().medianMs()).toBeNull();

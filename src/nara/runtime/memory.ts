@@ -1,0 +1,129 @@
+/**
+ * What a nara knows about others: their keys, their events, and what it derives from them. The receiver
+ * and the emitter write to it. Services and the view read it.
+ */
+import { setNewest } from "../base/bounded-map.ts";
+import { createDropCounters, type DropReason } from "../base/drops.ts";
+import { createListeners } from "../base/listeners.ts";
+import type { Cancel, Ports } from "../base/ports.ts";
+import type { TierOf } from "../base/tiers.ts";
+import { namesIn, type SyncEvent } from "../events/sync-event.ts";
+import { createLedger } from "../ledger/ledger.ts";
+import { provenOnlineMs } from "../life/fold.ts";
+import { createListening } from "../life/listening.ts";
+import { createLives } from "../life/lives.ts";
+import type { CloutGiver } from "../projections/clout.ts";
+import { createProjections } from "../projections/projections.ts";
+import { createIgnoredTeases } from "../trust/intake.ts";
+import { createKeyring, type KeyConflict } from "../trust/keyring.ts";
+import { createTrust, type Trust } from "../trust/trust.ts";
+import type { Self } from "./behaviour.ts";
+
+export interface MemoryOptions {
+  readonly me: Self;
+  readonly ports: Pick<Ports, "clock" | "mesh" | "erasures">;
+  /** The soul and personality of this nara. They decide its opinions and which events it keeps. */
+  readonly identity: CloutGiver;
+  /** Largest number of events in the ledger. */
+  readonly capacity: number;
+  /** The longest silence of a nara that still counts as online. Default: five minutes. */
+  patienceMsFor?(name: string): number;
+  onDrop?(reason: DropReason): void;
+  /** This nara has teased or was teased, and its personality ignores it. */
+  onIgnoredTease?(tease: SyncEvent): void;
+  onConflict?(conflict: KeyConflict): void;
+}
+
+export type Memory = ReturnType<typeof createMemory>;
+
+export function createMemory(options: MemoryOptions) {
+  const { me, ports } = options;
+  const { clock, erasures } = ports;
+  const guides = ports.mesh.guides ?? (() => []);
+  // Tiers follow from keys and lives, which in turn use tiers to decide what they evict.
+  const tierOf: TierOf = (name) => trust.tierOf(name);
+  const keyring = createKeyring(me, clock.monotonicMs, {
+    onConflict: options.onConflict,
+    tierOf,
+    erasures,
+  });
+  const ledger = createLedger({
+    capacity: options.capacity,
+    isKnown: (name) => keyring.keyOf(name) !== undefined,
+    tierOf,
+  });
+  let isListening = false;
+  const listening = createListening(clock, () => isListening);
+  const lives = createLives({
+    me: me.name,
+    clock,
+    ledger,
+    listening,
+    tierOf,
+    hasGuides: () => guides().length > 0,
+    canAskOthers: () => ports.mesh.address() !== "",
+    patienceMsFor: options.patienceMsFor ?? (() => provenOnlineMs),
+  });
+  const trust: Trust = createTrust({ ...lives, me: me.name, clock, keyring, guides });
+  const ignoredTeases = createIgnoredTeases(me.name, options.onIgnoredTease);
+  const erasureListeners = createListeners<string>();
+  // A new owner of a name inherits neither the life nor the reports of the earlier one.
+  keyring.onKeyForgotten(lives.forget);
+  keyring.onKeyPinned(({ name, publicKey }) => ledger.forgetOnNewKey(name, publicKey));
+
+  const forgetErased = (): void => {
+    const known = new Set([...keyring.names(), ...ledger.events().flatMap(namesIn)]);
+    const names = [...known].filter((name) => erasures?.has(name, keyring.keyOf(name)));
+    ledger.removeNaras(names);
+    for (const name of names) {
+      keyring.forget(name);
+      ignoredTeases.forget(name);
+      erasureListeners.notify(name);
+    }
+  };
+
+  return {
+    keyring,
+    ledger,
+    listening,
+    lives,
+    trust,
+    ignoredTeases,
+    projections: createProjections(ledger, options.identity),
+    drops: createDropCounters(options.onDrop),
+    clockSkew: createClockSkew(),
+    /** Whether the nara would hear of others now. Otherwise their silence proves nothing. */
+    setListening(canHear: boolean): void {
+      isListening = canHear;
+    },
+    /** Forgets the naras that were erased, and from now on each one when it is erased. */
+    followErasures(): Cancel | undefined {
+      // A restored backup may be older than an erasure.
+      if (erasures !== undefined) forgetErased();
+      return erasures?.onChange(forgetErased);
+    },
+    onErased: erasureListeners.add,
+  };
+}
+
+/** Authors whose last message is remembered. */
+const maxSkewAuthors = 50;
+
+/**
+ * Estimates how far the clock of this nara differs from the clocks of its neighbours. It is the
+ * median of what verified messages show. Only the last message of each author counts, so that no
+ * single clock decides.
+ */
+export function createClockSkew() {
+  const aheadMsByAuthor = new Map<string, number>();
+  return {
+    /** @param aheadMs time of arrival by this clock, minus the time at which the author sent it */
+    note: (author: string, aheadMs: number): void =>
+      setNewest(aheadMsByAuthor, author, aheadMs, maxSkewAuthors),
+    /** How far this clock is ahead, including the latency; null if nothing was received. */
+    medianMs(): number | null {
+      const sorted = [...aheadMsByAuthor.values()].sort((a, b) => a - b);
+      return sorted[Math.floor(sorted.length / 2)] ?? null;
+    },
+  };
+}
