@@ -109,10 +109,10 @@ export async function run(ports: ProcessPorts, start: StartServer): Promise<void
   if (options.readOnly) ports.print("  The residents are read-only, so pages do not see them.\n");
 }
 
-type BannerParts = Pick<RunningServer, "url" | "plazaAddresses" | "residents" | "webApis">;
+type BannerDeps = Pick<RunningServer, "url" | "plazaAddresses" | "residents" | "webApis">;
 
 export function banner(
-  { url, plazaAddresses, residents, webApis }: BannerParts,
+  { url, plazaAddresses, residents, webApis }: BannerDeps,
   options: Pick<Options, "host" | "publicUrl" | "origin" | "lanAddresses">,
 ): string {
   const { host, lanAddresses } = options;

@@ -42,7 +42,7 @@ import { createStaticPages } from "./web/static-pages.ts";
 import { startWebApis } from "./web/web-apis.ts";
 import { createWebServer } from "./web/web-server.ts";
 
-export interface ServerParts {
+export interface ServerDeps {
   readonly options: Options;
   readonly log: Log;
   /** The built page. */
@@ -68,13 +68,13 @@ export interface RunningServer {
 }
 
 /** A refusal is one line for people. It says what prevents the start. */
-export async function startServer(parts: ServerParts): Promise<Outcome<RunningServer>> {
+export async function startServer(deps: ServerDeps): Promise<Outcome<RunningServer>> {
   const stops: (() => unknown)[] = [];
   const stop = async (): Promise<void> => {
     for (const stopPart of stops.splice(0).reverse()) await stopPart();
   };
   try {
-    return accept({ ...(await startParts(parts, (one) => void stops.push(one))), stop });
+    return accept({ ...(await startParts(deps, (one) => void stops.push(one))), stop });
   } catch (error) {
     await stop();
     if (error instanceof StartRefused) return refuse(error.message);
@@ -83,7 +83,7 @@ export async function startServer(parts: ServerParts): Promise<Outcome<RunningSe
 }
 
 async function startParts(
-  { options, log, pageFolder, sourceLimits, createResident }: ServerParts,
+  { options, log, pageFolder, sourceLimits, createResident }: ServerDeps,
   atStop: (stop: () => unknown) => void,
 ): Promise<Omit<RunningServer, "stop">> {
   const { host, publicUrl, embedOn, certificateFiles, mesh } = options;

@@ -15,7 +15,7 @@ import { connectToServer, type RemoteServer } from "../cluster/command-socket.ts
 import { argumentTypes, quoted } from "../options/given-options.ts";
 import type { Options } from "../options/options.ts";
 import { openDataFolder, storeFolderIn } from "../store/folder-store.ts";
-import { currentFormat, readFormat, validateFormat } from "../store/format.ts";
+import { currentFormat, readUsableFormat } from "../store/format.ts";
 import type { AdminArgs, AdminCommand, AdminDeps, ProcessDeps } from "./command.ts";
 import { eraseCommand, inspectCommand } from "./erasure-commands.ts";
 import { exportCommand } from "./export.ts";
@@ -23,7 +23,7 @@ import { importCommand } from "./import.ts";
 import { blockCommand, reportsCommand, unblockCommand } from "./moderation.ts";
 import { isServerRunning, statusCommand } from "./status.ts";
 
-export const adminCommands: Readonly<Record<string, AdminCommand<ProcessDeps>>> = {
+const adminCommands: Readonly<Record<string, AdminCommand<ProcessDeps>>> = {
   status: statusCommand,
   reports: reportsCommand,
   block: blockCommand,
@@ -138,10 +138,8 @@ async function validateData(
   { isReadOnly }: AdminCommand<ProcessDeps>,
   deps: AdminDeps,
 ): Promise<Outcome<void>> {
-  const format = await readFormat(deps.store);
+  const format = await readUsableFormat(deps.store);
   if (!format.ok) return format;
-  const error = validateFormat(format.value);
-  if (error !== undefined) return refuse(error);
   if (!isReadOnly && format.value !== currentFormat && (await isServerRunning(deps)))
     return refuse("the running server has an older version. Restart it with this one first");
   return accept(undefined);
@@ -155,7 +153,7 @@ export interface DataConnection extends RemoteServer {
 }
 
 /** @param mayCreate otherwise a missing data folder is an error, because its path is probably wrong */
-export async function connectToData(
+async function connectToData(
   context: ServerContext,
   options: Options,
   mayCreate: boolean,

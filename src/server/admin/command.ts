@@ -51,3 +51,5 @@ export interface ProcessDeps extends AdminDeps, StandardStreams {
   /** The same, but at most every few seconds, so call it for each step. */
   showProgress(line: string): void;
 }
+
+export const dateOf = (unixMs: number): string => new Date(unixMs).toISOString().slice(0, 10);

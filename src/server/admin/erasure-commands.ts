@@ -15,7 +15,7 @@ import { findEntries, type NaraSet, purge } from "../erasure/purge.ts";
 import { quoted } from "../options/given-options.ts";
 import { parseSouls, readProvenKey, readRegistration } from "../store/records.ts";
 import { type TableId, tables } from "../store/store.ts";
-import type { AdminCommand, ProcessDeps } from "./command.ts";
+import { type AdminCommand, dateOf, type ProcessDeps } from "./command.ts";
 import { readPendingSouls } from "./export.ts";
 
 export const inspectCommand: AdminCommand<ProcessDeps> = {
@@ -105,8 +105,6 @@ const setOf = (nara: ErasureTarget): NaraSet => ({
   hasName: (name) => name === nara.name,
   hasKey: (publicKey) => publicKey === nara.publicKey,
 });
-
-const dateOf = (unixMs: number): string => new Date(unixMs).toISOString().slice(0, 10);
 
 const row = (table: string, entries: string | number, bytes: string | number, content: string) =>
   `${table.padEnd(18)} ${String(entries).padStart(7)} ${String(bytes).padStart(9)}  ${content}`;

@@ -24,7 +24,7 @@ import { firstVillage } from "../../tunnel/handshake.ts";
 import { errorCode, errorReason, replaceFile } from "../base/file-system.ts";
 import { readBlocklistFile } from "../entry/blocklist.ts";
 import { openVillageSouls } from "../residents/souls.ts";
-import { legacySoulsFile, readFormat, validateFormat } from "../store/format.ts";
+import { legacySoulsFile, readUsableFormat, validateFormat } from "../store/format.ts";
 import { formatSouls, readSoulsFile } from "../store/records.ts";
 import { encodeJson, type StoredEntry, type TableSpec, tables } from "../store/store.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
@@ -64,9 +64,8 @@ export const exportCommand: AdminCommand<ProcessDeps> = {
   async run({ operands: [file = ""] }, deps) {
     const { stdout, clock, printError, showProgress } = deps;
     if (file === "-" && stdout.isTTY) return refuse("the export is binary. Redirect it to a file");
-    const format = await readFormat(deps.store);
+    const format = await readUsableFormat(deps.store);
     if (!format.ok) return format;
-    if (format.value === "importing") return refuse("an import is running");
     const startedMs = msOf(clock.nowNs());
     let count = 0;
     async function* entries() {
@@ -154,7 +153,7 @@ const lineSchema = v.variant("type", [
 ]);
 
 /** An error of `entries` is passed on, and the file gets no valid end. */
-export async function* encodeExport(
+async function* encodeExport(
   entries: AsyncIterable<ExportedEntry>,
   format: number,
   createdAt: Date,

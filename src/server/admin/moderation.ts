@@ -15,7 +15,7 @@ import {
 import { quoted } from "../options/given-options.ts";
 import { readLooks, readProvenKey } from "../store/records.ts";
 import { decodeJson, encodeJson, type Table, tables } from "../store/store.ts";
-import type { AdminCommand } from "./command.ts";
+import { type AdminCommand, dateOf } from "./command.ts";
 
 export const reportsCommand: AdminCommand = {
   operands: ["[ID]"],
@@ -99,8 +99,7 @@ export const blockCommand: AdminCommand = {
     const table = store.table(tables.blocks);
     if (operand === undefined) {
       const blocks = await listBlocks(table);
-      for (const block of blocks)
-        print(`${new Date(block.atMs).toISOString().slice(0, 10)}  ${formatBlock(block)}`);
+      for (const block of blocks) print(`${dateOf(block.atMs)}  ${formatBlock(block)}`);
       if (blocks.length === 0) print("There are no blocks in the store.");
       return accept(undefined);
     }

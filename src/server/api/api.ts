@@ -1,4 +1,5 @@
 /** Validates requests to the server API and dispatches them (docs/reference/server-api.md). It knows no sockets. */
+
 import * as v from "valibot";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
@@ -26,9 +27,8 @@ import { createReportHandlers, type ReportDeps } from "./reports.ts";
 import {
   createRecoveryHandlers,
   createSyncHandlers,
-  recoveryTable,
+  deleteSyncedData,
   renewSegments,
-  segmentTables,
 } from "./sync.ts";
 
 export interface ApiDeps
@@ -56,14 +56,14 @@ export interface Api {
 
 export function createApi(deps: ApiDeps): Api {
   const { store, isSyncEnabled } = deps;
-  const notifications = createMailNotifications(deps);
+  const notifications = createMailNotifications(deps.bus, deps.clock);
   const register = createRegistrar({ ...deps, renewData: (key) => renewSegments(store, key) });
   const handlers: Partial<ApiHandlers> = {
     ...createMailHandlers({ ...deps, notifications, register }),
     ...createDirectoryHandlers(deps),
     ...createReportHandlers(deps),
     ...(isSyncEnabled && createSyncHandlers({ ...deps, register })),
-    ...(isSyncEnabled && createRecoveryHandlers(deps)),
+    ...(isSyncEnabled && createRecoveryHandlers({ ...deps, register })),
     "pats.take": async (_params, { key }) => accept(await deps.takePats(key)),
     async "nara.erase"(_params, { name, key, quota }) {
       const erase = () => writeTombstones(deps, { name, publicKey: key });
@@ -97,11 +97,6 @@ export function createApi(deps: ApiDeps): Api {
 
 const isMethod = (name: string): name is ApiMethod => Object.hasOwn(apiMethods, name);
 
-async function deleteSyncedData(store: Store): Promise<void> {
-  for (const table of [recoveryTable(store), ...segmentTables(store)])
-    for (const key of await table.list("")) await table.delete(key);
-}
-
 type RemotePresence = ApiResult<"directory.presence">[number];
 
 export interface DirectoryDeps {
@@ -114,7 +109,7 @@ export interface DirectoryDeps {
 }
 
 /** Look-ups of naras in any village. */
-export const createDirectoryHandlers = (
+const createDirectoryHandlers = (
   deps: DirectoryDeps,
 ): ApiHandlers<"directory.owners" | "directory.presence"> => ({
   "directory.owners": ({ names }, caller) =>

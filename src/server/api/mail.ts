@@ -263,18 +263,13 @@ export interface MailNotifications {
   stop(): void;
 }
 
-export interface MailNotificationsDeps {
-  readonly bus: Bus;
-  readonly clock: Pick<Clock, "after">;
-}
-
 const timeoutMs = 5000;
 /** During a failover of the bus, a connected nara looks like an absent one, so every miss is retried. */
 const backoff = { firstMs: 1000, maxRetries: 6 };
 const subjectOf = (key: string): string => `mail for ${key}`;
 
 /** Tells a connected nara that it has new mail, over the bus, at whichever server its tunnel is. */
-export function createMailNotifications({ bus, clock }: MailNotificationsDeps): MailNotifications {
+export function createMailNotifications(bus: Bus, clock: Pick<Clock, "after">): MailNotifications {
   /** At most one timer for each recipient. */
   const retries = new Map<string, Cancel>();
   let isStopped = false;

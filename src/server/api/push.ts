@@ -26,18 +26,18 @@ import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { growthOf } from "../store/capacity.ts";
 import { createKeyQueues } from "../store/key-queues.ts";
-import { decodeJson, encodeJson, type Store, tables, type WriteResult } from "../store/store.ts";
+import {
+  compareAndSwap,
+  decodeJson,
+  encodeJson,
+  type Store,
+  tables,
+  type WriteResult,
+} from "../store/store.ts";
 import { type ApiCaller, type ApiHandlers, currentMonth } from "./handler.ts";
 import type { UnseenMail } from "./mail.ts";
 
 export type PushNotifierDeps = WebPushDeps & Pick<ServerContext, "metrics" | "random" | "warn">;
-
-export interface PushNotifier {
-  readonly handlers: ApiHandlers<"push.update">;
-  /** Resolves when the deliveries that it started have ended, including their retries. Never rejects. */
-  notify(mail: UnseenMail): Promise<void>;
-  stop(): void;
-}
 
 interface PushDelivery {
   /** A hash of recipient, sender and endpoint. */
@@ -48,7 +48,7 @@ interface PushDelivery {
   wake?(): void;
 }
 
-export async function openPushNotifier(deps: PushNotifierDeps): Promise<PushNotifier> {
+export async function openPushNotifier(deps: PushNotifierDeps) {
   const { clock, store, metrics, random, warn } = deps;
   const client = await openWebPushClient(deps);
   const subscriptions = createPushSubscriptions(store, clock);
@@ -134,8 +134,9 @@ export async function openPushNotifier(deps: PushNotifierDeps): Promise<PushNoti
         const errors = { stored: undefined, gone: "gone", full: "quota" } as const;
         return accept({ serverKey: client.publicKey, error: errors[result] });
       },
-    },
-    async notify({ legacyPush, ...unseen }) {
+    } satisfies ApiHandlers<"push.update">,
+    /** Resolves when the deliveries that it started have ended, including their retries. Never rejects. */
+    async notify({ legacyPush, ...unseen }: UnseenMail): Promise<void> {
       const mail = { ...unseen, arrivedAtMs: nowMs() };
       if (legacyPush !== undefined) await subscriptions.migrate(mail.to.key, legacyPush);
       const targets = await subscriptions.list(mail.to.key);
@@ -156,13 +157,13 @@ const targetSchema = v.object({ ...pushDeviceSchema.entries, quietHours: quietHo
 /** A device with its user's quiet hours. Version 0.2 stored one of these in the mailbox. */
 export type PushTarget = v.InferOutput<typeof targetSchema>;
 
-export const endpointOf = ({ subscription }: PushDevice): string => subscription.endpoint;
+const endpointOf = ({ subscription }: PushDevice): string => subscription.endpoint;
 
 /**
  * Stores the push subscriptions of each user in one entry, least recently used first. A subscription that
  * is gone stays as a tombstone until its device replaces it, because browsers keep offering the dead one.
  */
-export function createPushSubscriptions(store: Store, clock: Pick<Clock, "nowNs">) {
+function createPushSubscriptions(store: Store, clock: Pick<Clock, "nowNs">) {
   const table = store.table(tables.pushSubscriptions);
   /** A mutex for each user at this server. Compare-and-swap guards against other servers. */
   const { inOrder } = createKeyQueues();
@@ -189,7 +190,7 @@ export function createPushSubscriptions(store: Store, clock: Pick<Clock, "nowNs"
       month: currentMonth(clock),
     });
     if (stored === undefined || Buffer.compare(stored, value) !== 0) {
-      const write = () => (stored ? table.replace(key, stored, value) : table.create(key, value));
+      const write = () => compareAndSwap(table, key, stored, value);
       const result = await quota.write("pushSubscriptions", growthOf(stored, value), write);
       if (result !== "stored") return result;
     }

@@ -1,4 +1,5 @@
 /** Stores the encrypted segments and the wrapped souls of each user (docs/explanation/sync.md). */
+
 import * as v from "valibot";
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
@@ -8,12 +9,20 @@ import { erasedMarker } from "../../shared/server-contract.ts";
 import type { Metrics } from "../base/metrics.ts";
 import { growthOf } from "../store/capacity.ts";
 import { createKeyQueues } from "../store/key-queues.ts";
-import { decodeJson, encodeJson, type Store, tables, type WriteResult } from "../store/store.ts";
+import {
+  compareAndSwap,
+  decodeJson,
+  encodeJson,
+  type Store,
+  tables,
+  type WriteResult,
+} from "../store/store.ts";
 import { type ApiHandlers, currentMonth, responseTo } from "./handler.ts";
 import type { Register } from "./registrations.ts";
 
 export interface SyncDeps {
   readonly store: Store;
+  readonly clock: Pick<Clock, "nowNs">;
   readonly register: Register;
   readonly metrics: Metrics;
 }
@@ -107,29 +116,19 @@ async function listSegments(store: Store, scope: string) {
   return (await Promise.all(lists)).flat();
 }
 
-export interface RecoveryDeps {
-  readonly store: Store;
-  readonly clock: Pick<Clock, "nowNs">;
-}
-
 const entrySchema = v.object({ owner: v.string(), wrappedSoul: v.string(), month: v.number() });
-
-export const recoveryTable = (store: Store) => store.table(tables.recovery);
 
 /** Returns base64, or undefined if there is no such entry. */
 export const readWrappedSoul = async (store: Store, id: string): Promise<string | undefined> =>
-  decodeJson(entrySchema, await recoveryTable(store).get(id))?.wrappedSoul;
+  decodeJson(entrySchema, await store.table(tables.recovery).get(id))?.wrappedSoul;
 
 /** Whether the entry belonged to a nara that has been erased. */
 export const isErasedEntry = async (store: Store, id: string): Promise<boolean> =>
-  fromUtf8((await recoveryTable(store).get(id)) ?? new Uint8Array()) === erasedMarker;
+  fromUtf8((await store.table(tables.recovery).get(id)) ?? new Uint8Array()) === erasedMarker;
 
 /** Stores wrapped souls under the hashes of their recovery keys. Only the creator of an entry may change it. */
-export function createRecoveryHandlers({
-  store,
-  clock,
-}: RecoveryDeps): ApiHandlers<"recovery.set"> {
-  const table = recoveryTable(store);
+export function createRecoveryHandlers({ store, clock }: SyncDeps): ApiHandlers<"recovery.set"> {
+  const table = store.table(tables.recovery);
   return {
     async "recovery.set"({ id, wrappedSoul }, { key: owner, quota }) {
       const stored = await table.get(id);
@@ -142,8 +141,14 @@ export function createRecoveryHandlers({
       const month = currentMonth(clock);
       if (entry?.wrappedSoul === wrappedSoul && entry.month === month) return accept({});
       const value = encodeJson({ owner, wrappedSoul, month });
-      const write = () => (stored ? table.replace(id, stored, value) : table.create(id, value));
+      const write = () => compareAndSwap(table, id, stored, value);
       return responseTo(await quota.write("recovery", growthOf(stored, value), write));
     },
   };
+}
+
+/** For `--sync off`. */
+export async function deleteSyncedData(store: Store): Promise<void> {
+  for (const table of [store.table(tables.recovery), ...segmentTables(store)])
+    for (const key of await table.list("")) await table.delete(key);
 }

@@ -36,7 +36,7 @@ export type LogFormat = (typeof logFormats)[number];
 
 const marks: Readonly<Record<LogLevel, string>> = { debug: " ", info: "·", warn: "!", error: "✗" };
 
-export const textLine = ({ level, service, text }: LogLine): string =>
+const textLine = ({ level, service, text }: LogLine): string =>
   `${marks[level]} ${service}: ${oneLine(text)}`;
 
 export const jsonLine = ({ level, service, text }: LogLine, more: object = {}): string =>

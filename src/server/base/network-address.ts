@@ -77,12 +77,14 @@ export function parseAuthority(
   // (WHATWG URL §3.5).
   if (!URL.canParse(`${scheme}//${text}/`)) return undefined;
   const url = new URL(`${scheme}//${text}/`);
-  const { hostname } = url;
   const port = url.port === "" ? (scheme === "https:" ? 443 : 80) : Number(url.port);
   if (port === 0) return undefined;
-  return { host: hostname.replace(/^\[(.*)\]$/, "$1"), port, text: `${hostname}:${port}` };
+  return { host: hostOfUrl(url), port, text: `${url.hostname}:${port}` };
 }
 
 /** The authority that a `MeshIP` stands for. */
 export const authorityOfMeshIp = (meshIp: string): Authority | undefined =>
   parseAuthority(meshUrl(meshIp).replace(/^http:\/\//, ""));
+
+/** The host name of a URL as sockets need it: an IPv6 address loses its brackets. */
+export const hostOfUrl = ({ hostname }: URL): string => hostname.replace(/^\[(.*)\]$/, "$1");

@@ -6,30 +6,22 @@
 import { randomUUID } from "node:crypto";
 import * as v from "valibot";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
-import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { decodeJson, encodeJson } from "../store/store.ts";
 import type { Bus } from "./bus.ts";
 
-export interface Census {
-  /** @returns stops counting this nara. Call it once */
-  add(village: string): Cancel;
-  count(village: string): number;
-  /** The servers that were heard lately, with this one, and the naras at all of them. */
-  gauges(): Readonly<Record<"servers" | "visitors", number>>;
-  stop(): void;
-}
+export type Census = ReturnType<typeof createCensus>;
 
 const subject = "census";
-const reportSchema = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.object({ server: v.string(), counts: v.array(v.tuple([v.string(), v.number()])) }),
-);
+const reportSchema = v.object({
+  server: v.string(),
+  counts: v.array(v.tuple([v.string(), v.number()])),
+});
 /** A change is reported after the short pause, so that a crowd causes few reports. */
 const pauseMs = { changed: 100, unchanged: 5000 };
 /** The numbers of a silent server count for this long. */
 const keptMs = 3 * pauseMs.unchanged;
 
-export function createCensus(clock: Pick<Clock, "after" | "monotonicMs">, bus: Bus): Census {
+export function createCensus(clock: Pick<Clock, "after" | "monotonicMs">, bus: Bus) {
   const me = randomUUID();
   const own = new Map<string, number>();
   const others = new Map<string, { counts: ReadonlyMap<string, number>; heardAtMs: number }>();
@@ -41,7 +33,7 @@ export function createCensus(clock: Pick<Clock, "after" | "monotonicMs">, bus: B
     next = { inMs, cancel: clock.after(inMs, report) };
   };
   const report = (): void => {
-    bus.publish(subject, utf8(JSON.stringify({ server: me, counts: [...own] })));
+    bus.publish(subject, encodeJson({ server: me, counts: [...own] }));
     for (const [server, { heardAtMs }] of others)
       if (clock.monotonicMs() - heardAtMs > keptMs) others.delete(server);
     next = undefined;
@@ -54,9 +46,8 @@ export function createCensus(clock: Pick<Clock, "after" | "monotonicMs">, bus: B
   };
 
   const subscription = bus.subscribe(subject, (message) => {
-    const read = v.safeParse(reportSchema, fromUtf8(message));
-    if (!read.success || read.output.server === me) return undefined;
-    const { server, counts } = read.output;
+    const { server = me, counts } = decodeJson(reportSchema, message) ?? {};
+    if (server === me) return undefined;
     // A server that has just started knows no numbers yet.
     if (!others.has(server)) reportIn(pauseMs.changed);
     others.set(server, { counts: new Map(counts), heardAtMs: clock.monotonicMs() });
@@ -65,15 +56,17 @@ export function createCensus(clock: Pick<Clock, "after" | "monotonicMs">, bus: B
   report();
 
   return {
-    add(village) {
+    /** @returns stops counting this nara. Call it once */
+    add(village: string): Cancel {
       change(village, 1);
       return () => change(village, -1);
     },
-    count: (village) =>
+    count: (village: string): number =>
       [...others.values()].reduce(
         (sum, { counts }) => sum + (counts.get(village) ?? 0),
         own.get(village) ?? 0,
       ),
+    /** The servers that were heard lately, with this one, and the naras at all of them. */
     gauges: () => ({
       servers: others.size + 1,
       visitors: [own, ...[...others.values()].map(({ counts }) => counts)]

@@ -2,7 +2,7 @@
 
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
-import { type Store, tables } from "../store/store.ts";
+import { compareAndSwap, type Store, tables } from "../store/store.ts";
 
 export interface Lease {
   /** Once this is false, another server may have the lease in a few seconds. It stays false. */
@@ -61,9 +61,7 @@ export function createLeases(
       const entry = await table.get(name);
       if (entry !== undefined && entry.length > 0) return undefined;
       const [token, askedAtMs] = [random.bytes(16), clock.monotonicMs()];
-      const result = await (entry
-        ? table.replace(name, released, token)
-        : table.create(name, token));
+      const result = await compareAndSwap(table, name, entry, token);
       const lease = result === "stored" ? hold(name, token, askedAtMs) : undefined;
       if (lease?.isHeld()) return lease;
       // The store may have answered so late that the lease is over already.

@@ -29,6 +29,7 @@ import type { Cancel, Log } from "../../nara/base/ports.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { createWarn } from "../base/context.ts";
 import { errorReason } from "../base/file-system.ts";
+import { hostOfUrl } from "../base/network-address.ts";
 
 export interface NatsLinkOptions {
   /** Each is `nats://[user:password@]host[:port]` or `tls://…`. */
@@ -159,7 +160,7 @@ async function connectToFirst(
       const problem = await greeting;
       if (problem !== "") throw new Error(problem);
       // Without `host`, Node would verify the certificate of an IP address against "localhost".
-      const tlsOptions = { ...tls, host: hostOf(url) };
+      const tlsOptions = { ...tls, host: hostOfUrl(url) };
       const connection = await connect({
         servers: url.host,
         authenticator: authenticator ?? authenticatorOfUrl(address),
@@ -194,7 +195,7 @@ function explainError(error: unknown): string {
 
 /** "" if the node greets a new socket. The NATS client could leave its socket open if it does not. */
 function greetingProblem(url: URL, tls: NatsCredentials["tls"]): Promise<string> {
-  const target = { host: hostOf(url), port: Number(url.port || defaultPort) };
+  const target = { host: hostOfUrl(url), port: Number(url.port || defaultPort) };
   const servername = isIP(target.host) ? "" : target.host;
   const socket = tls?.handshakeFirst
     ? connectTls({ ...target, ...tls, servername })
@@ -223,7 +224,6 @@ export function answersPing(connection: NatsConnection): Promise<boolean> {
 }
 
 const nameOf = ({ url }: UrlWithCredentials): string => `${url.protocol}//${url.host}`;
-const hostOf = ({ hostname }: URL): string => hostname.replace(/^\[|\]$/g, "");
 
 /** The options `--nats-…`, which are named after those of the `nats` CLI. */
 export interface NatsCredentialOptions {
@@ -253,7 +253,7 @@ export function parseNatsUrl(text: string): Outcome<UrlWithCredentials> {
 }
 
 /** As in all NATS clients, a user without a password is a token. */
-export function authenticatorOfUrl({ user, password }: UrlWithCredentials): Authenticator[] {
+function authenticatorOfUrl({ user, password }: UrlWithCredentials): Authenticator[] {
   if (user === undefined) return [];
   return [password ? usernamePasswordAuthenticator(user, password) : tokenAuthenticator(user)];
 }
@@ -263,7 +263,7 @@ export function authenticatorOfUrl({ user, password }: UrlWithCredentials): Auth
  *
  * Reads and validates the files that the options name.
  */
-export function loadNatsCredentials(options: NatsCredentialOptions): Outcome<NatsCredentials> {
+function loadNatsCredentials(options: NatsCredentialOptions): Outcome<NatsCredentials> {
   try {
     return accept({ authenticator: loadAuthenticator(options), tls: loadTls(options) });
   } catch (error) {

@@ -15,7 +15,7 @@ import { errorMessage } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { createWarn, type Warn } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
-import { readFormat, validateFormat } from "../store/format.ts";
+import { readUsableFormat } from "../store/format.ts";
 import { createKeyQueues } from "../store/key-queues.ts";
 import {
   bookkeepingBytes,
@@ -80,8 +80,7 @@ export function createNatsStore(link: NatsLink, log: Log): NatsStore {
         (nats && (await validateConnection(nats))) ?? (await table(catalogue.meta).prepared);
       if (error !== undefined) return error;
       // The limits of this version could delete entries of a newer one. The caller refuses such data.
-      const format = await readFormat({ table });
-      if (!format.ok || validateFormat(format.value) !== undefined) return undefined;
+      if (!(await readUsableFormat({ table })).ok) return undefined;
       const errors = await Promise.all(
         Object.values(catalogue).map((spec) => table(spec).prepared),
       );

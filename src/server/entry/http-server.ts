@@ -29,7 +29,7 @@ export interface HttpCall {
   readonly source: Source;
 }
 
-export interface HttpServerParts {
+export interface HttpServerDeps {
   readonly sources: Sources;
   readonly maxBodyBytes: number;
   /** With it, the server uses HTTPS. */
@@ -41,8 +41,8 @@ export interface HttpServerParts {
 }
 
 /** The server does not listen yet. */
-export function createHttpServer(parts: HttpServerParts): Server {
-  const { sources, tls, upgrade } = parts;
+export function createHttpServer(deps: HttpServerDeps): Server {
+  const { sources, tls, upgrade } = deps;
   const { deadlineMs, heartbeatMs } = limits.connection;
   const options = {
     headersTimeout: deadlineMs,
@@ -79,11 +79,11 @@ export function createHttpServer(parts: HttpServerParts): Server {
     if (source === undefined) return refuseRequest(response, 403, sources.blockedReason);
     const limit = reachedLimit(source);
     if (limit !== undefined) return refuseRequest(response, 429, limit);
-    const refusal = parts.refusalOf(request);
+    const refusal = deps.refusalOf(request);
     if (refusal !== undefined) return refuseRequest(response, refusal.status, refusal.sentence);
-    readBody(response, parts.maxBodyBytes, holdUntilClosed(source, response), (body) => {
+    readBody(response, deps.maxBodyBytes, holdUntilClosed(source, response), (body) => {
       const answerInTurn = (): void =>
-        source.inTurn(() => socket.destroyed || parts.answer({ request, response, body, source }));
+        source.inTurn(() => socket.destroyed || deps.answer({ request, response, body, source }));
       if (earlier[0]?.closed === false) earlier[0].once("close", answerInTurn);
       else answerInTurn();
     });

@@ -27,22 +27,9 @@ export interface RequestRefusal {
   readonly sentence: string;
 }
 
-export interface RequestRules {
-  /** Checks `Host`, `Origin` and `Sec-Fetch-Site`. Undefined when the request may enter. */
-  refusalOf(headers: IncomingHttpHeaders): RequestRefusal | undefined;
-  /** The same without `Sec-Fetch-Site`, because other websites may embed the files of the page. */
-  refusalOfPageRequest(headers: IncomingHttpHeaders): RequestRefusal | undefined;
-  /** Checks all except `Host`. For callers that check it themselves. */
-  refusalOfWebsite(headers: IncomingHttpHeaders): RequestRefusal | undefined;
-  /**
-   * The `host:port` that a nara called, for the challenge of its tunnel. It must be a name or an
-   * address of this server, if the server knows them. Otherwise a server in between could use our
-   * challenge. A refusal is not counted here.
-   */
-  calledHost(headers: IncomingHttpHeaders): Outcome<string, RequestRefusal>;
-}
+export type RequestRules = ReturnType<typeof createRequestRules>;
 
-export interface RequestRulesParts extends Pick<ServerContext, "warn" | "metrics"> {
+export interface RequestRulesDeps extends Pick<ServerContext, "warn" | "metrics"> {
   /** Host names of this server, from the options. */
   readonly ownHosts?: readonly string[];
   /** Origins of this server's own pages, like `https://nara.example`. */
@@ -55,16 +42,10 @@ export interface RequestRulesParts extends Pick<ServerContext, "warn" | "metrics
   readonly usesTls?: boolean;
 }
 
-export function createRequestRules(parts: RequestRulesParts): RequestRules {
-  const {
-    publicUrl: publicUrls = [],
-    origin: origins = [],
-    usesTls = false,
-    warn,
-    metrics,
-  } = parts;
+export function createRequestRules(deps: RequestRulesDeps) {
+  const { publicUrl: publicUrls = [], origin: origins = [], usesTls = false, warn, metrics } = deps;
   const ownHosts = createOwnHosts([
-    ...(parts.ownHosts ?? []),
+    ...(deps.ownHosts ?? []),
     ...publicUrls.map((url) => new URL(url).hostname),
   ]);
   const allowedOrigins = new Set([...publicUrls, ...origins].map(normalOrigin));
@@ -105,7 +86,7 @@ export function createRequestRules(parts: RequestRulesParts): RequestRules {
       return { status: 400, reason: "not a host", sentence: "The Host header is no host name." };
     }
     if (isIP(called.host) !== 0 || ownHosts.has(called.host)) return undefined;
-    const mayTrustProxy = parts.isAddressUnknown && (isAnswerPublic || isWebSocket(headers));
+    const mayTrustProxy = deps.isAddressUnknown && (isAnswerPublic || isWebSocket(headers));
     if (mayTrustProxy && isThroughHttpsProxy(headers)) return undefined;
     return unknownHost(host.toLowerCase());
   };
@@ -141,16 +122,28 @@ export function createRequestRules(parts: RequestRulesParts): RequestRules {
   };
 
   return {
-    refusalOf: (headers) => countRefusal(refusalOfHost(headers) ?? refusalOfWebsite(headers)),
-    refusalOfPageRequest: (headers) =>
+    /** Checks `Host`, `Origin` and `Sec-Fetch-Site`. Undefined when the request may enter. */
+    refusalOf: (headers: IncomingHttpHeaders) =>
+      countRefusal(refusalOfHost(headers) ?? refusalOfWebsite(headers)),
+    /** The same without `Sec-Fetch-Site`, because other websites may embed the files of the page. */
+    refusalOfPageRequest: (headers: IncomingHttpHeaders) =>
       countRefusal(refusalOfHost(headers, true) ?? refusalOfOrigin(headers)),
-    refusalOfWebsite: (headers) => countRefusal(refusalOfWebsite(headers)),
-    calledHost: ({ host = "", origin = "" }) => {
+    /** Checks all except `Host`. For callers that check it themselves. */
+    refusalOfWebsite: (headers: IncomingHttpHeaders) => countRefusal(refusalOfWebsite(headers)),
+    /**
+     * The `host:port` that a nara called, for the challenge of its tunnel. It must be a name or an
+     * address of this server, if the server knows them. Otherwise a server in between could use our
+     * challenge. A refusal is not counted here.
+     */
+    calledHost: ({
+      host = "",
+      origin = "",
+    }: IncomingHttpHeaders): Outcome<string, RequestRefusal> => {
       // A proxy may have replaced `Host`. A page opens its tunnel at the server that it came from.
       const isListed = publicOrigins.has(normalOrigin(origin));
       const called =
         isListed || isOwnPage(origin, host) ? new URL(origin).host : host.toLowerCase();
-      return parts.isAddressUnknown || ownHosts.has(readHost(called)?.host ?? "")
+      return deps.isAddressUnknown || ownHosts.has(readHost(called)?.host ?? "")
         ? accept(called)
         : refuse(unknownHost(called));
     },
@@ -195,11 +188,6 @@ function normalOrigin(origin: string): string {
   return url.origin.replace(/\.(?=:\d+$|$)/, "");
 }
 
-export interface OwnHosts {
-  /** @param host as `readHost` writes it. */
-  has(host: string): boolean;
-}
-
 /** Read each time, because a laptop gets a new address in every network. */
 export interface MachineNames {
   name(): string;
@@ -211,13 +199,11 @@ export interface MachineNames {
  *
  * @param named the hosts in `--host`, `--mesh-host`, `--public-url` and similar options.
  */
-export function createOwnHosts(
-  named: readonly string[],
-  machine: MachineNames = thisMachine,
-): OwnHosts {
+export function createOwnHosts(named: readonly string[], machine: MachineNames = thisMachine) {
   const fixed = new Set(["localhost", ...named].map(normalized));
   return {
-    has: (host) => {
+    /** @param host as `readHost` writes it. */
+    has: (host: string): boolean => {
       if (fixed.has(host)) return true;
       if (isIP(host) !== 0) {
         return machine.addresses().some((address) => normalized(address) === host);

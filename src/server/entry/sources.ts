@@ -3,7 +3,6 @@
  * counted in one record, on all ports and plazas together (`limits.source`). Each method of a record answers whether
  * the source may go on. Its caller then refuses with the reason, which is also logged and counted.
  */
-
 import { createHmac, randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
@@ -76,7 +75,7 @@ export const overLimit = {
   quota: "too much new data from your address today",
 } as const;
 
-export interface SourceParts extends Pick<Source, "network" | "code"> {
+export interface SourceDeps extends Pick<Source, "network" | "code"> {
   readonly limits: SourceLimits;
   /** The bytes that are kept for all sources. */
   readonly memoryOfAll: { bytes: number };
@@ -86,8 +85,8 @@ export interface SourceParts extends Pick<Source, "network" | "code"> {
   onOverLimit(limit: keyof typeof overLimit): void;
 }
 
-export function createSource(parts: SourceParts): Source {
-  const { limits: own, memoryOfAll, nowMs } = parts;
+export function createSource(deps: SourceDeps): Source {
+  const { limits: own, memoryOfAll, nowMs } = deps;
   const requests = new TokenBucket(own.requests, { monotonicMs: nowMs });
   const published = new TokenBucket(own.publishedBytes, { monotonicMs: nowMs });
   const reading = new TokenBucket(own.readingMs, { monotonicMs: nowMs });
@@ -99,7 +98,7 @@ export function createSource(parts: SourceParts): Source {
   let cutOffUntilMs = 0;
 
   const within = (limit: keyof typeof overLimit, isWithin: boolean): boolean => {
-    if (!isWithin) parts.onOverLimit(limit);
+    if (!isWithin) deps.onOverLimit(limit);
     return isWithin;
   };
   const isWithinMemory = (): boolean =>
@@ -120,12 +119,12 @@ export function createSource(parts: SourceParts): Source {
   };
 
   return {
-    network: parts.network,
-    code: parts.code,
+    network: deps.network,
+    code: deps.code,
     sockets,
-    quota: createDailyQuota(parts.clock, limits.daily, {
-      maxTableBytes: parts.maxTableBytes,
-      onExceeded: () => parts.onOverLimit("quota"),
+    quota: createDailyQuota(deps.clock, limits.daily, {
+      maxTableBytes: deps.maxTableBytes,
+      onExceeded: () => deps.onOverLimit("quota"),
     }),
     runHandler(handler) {
       handlers ??= pLimit(limits.api.concurrency);
@@ -163,30 +162,7 @@ export function createSource(parts: SourceParts): Source {
   };
 }
 
-export interface Sources {
-  /** What a client with a blocked address is told. */
-  readonly blockedReason: string;
-  /** Counts a connection for its source until it closes. Closes it if there is no room, and returns undefined. */
-  admit(socket: Socket, options?: AdmitOptions): Source | undefined;
-  /**
-   * Counts the time that all listeners of an admitted connection need for its bytes.
-   *
-   * @param sender the default is the source that the connection counts for
-   */
-  measureReading(socket: Socket, sender?: Source): void;
-  at(address: string): Source;
-  /**
-   * Who has sent a request. A connection of a trusted proxy counts for this client from now on.
-   * Undefined if the operator has blocked the client.
-   */
-  ofRequest(request: IncomingMessage): Source | undefined;
-  /** The residents. Only their memory is limited. */
-  readonly residents: Source;
-  /** The memory of all sources. */
-  heldBytes(): number;
-  /** Resolves when all connections have closed, or after the time that one has for this. */
-  waitForClosing(): Promise<void>;
-}
+export type Sources = ReturnType<typeof createSources>;
 
 interface AdmitOptions {
   /** In requests. The default is one. */
@@ -197,7 +173,7 @@ interface AdmitOptions {
   readonly mayBeProxy?: boolean;
 }
 
-export interface SourcesParts extends Pick<ServerContext, "clock" | "warn" | "metrics"> {
+export interface SourcesDeps extends Pick<ServerContext, "clock" | "warn" | "metrics"> {
   /** Networks whose `X-Forwarded-For` is believed. */
   readonly trustedProxies: readonly IpRange[];
   readonly blocklist: Blocklist;
@@ -223,8 +199,8 @@ const ownSourceLimits: SourceLimits = {
   share: 1,
 };
 
-export function createSources(parts: SourcesParts): Sources {
-  const { clock, warn, metrics, trustedProxies, blocklist, sourceLimits = limits.source } = parts;
+export function createSources(deps: SourcesDeps) {
+  const { clock, warn, metrics, trustedProxies, blocklist, sourceLimits = limits.source } = deps;
   const maxConnections = Math.min(limits.server.connections, readOpenFilesLimit() / 2);
   const connections = Math.min(sourceLimits.connections, maxConnections / 4);
   const secret = randomBytes(16);
@@ -239,7 +215,7 @@ export function createSources(parts: SourcesParts): Sources {
       code: createHmac("sha256", secret).update(network).digest("base64url"),
       limits: ownLimits,
       memoryOfAll,
-      maxTableBytes: parts.maxTableBytes,
+      maxTableBytes: deps.maxTableBytes,
       clock,
       nowMs: clock.monotonicMs,
       onOverLimit(limit) {
@@ -290,11 +266,19 @@ export function createSources(parts: SourcesParts): Sources {
   };
 
   return {
+    /** What a client with a blocked address is told. */
     blockedReason: blocklist.reason,
+    /** The residents. Only their memory is limited. */
     residents: newSource("residents", ownSourceLimits),
-    heldBytes: () => memoryOfAll.bytes,
-    waitForClosing: () => waitUntil(clock, closingMs, () => clients.size === 0),
-    admit(socket, { cost = 1, outgoing, mayBeProxy = false } = {}) {
+    /** The memory of all sources. */
+    heldBytes: (): number => memoryOfAll.bytes,
+    /** Resolves when all connections have closed, or after the time that one has for this. */
+    waitForClosing: (): Promise<void> => waitUntil(clock, closingMs, () => clients.size === 0),
+    /** Counts a connection for its source until it closes. Closes it if there is no room, and returns undefined. */
+    admit(
+      socket: Socket,
+      { cost = 1, outgoing, mayBeProxy = false }: AdmitOptions = {},
+    ): Source | undefined {
       const address = outgoing?.address ?? peerOf(socket);
       const isProxy = mayBeProxy && isInRanges(address, trustedProxies);
       const source = assign(
@@ -315,7 +299,12 @@ export function createSources(parts: SourcesParts): Sources {
       return undefined;
     },
     at: sourceAt,
-    measureReading(socket, sender) {
+    /**
+     * Counts the time that all listeners of an admitted connection need for its bytes.
+     *
+     * @param sender the default is the source that the connection counts for
+     */
+    measureReading(socket: Socket, sender?: Source) {
       socket.prependListener("data", () => {
         endPiece();
         const source = sender ?? clients.get(socket)?.source ?? sourceAt(peerOf(socket));
@@ -324,7 +313,11 @@ export function createSources(parts: SourcesParts): Sources {
         process.nextTick(endPiece);
       });
     },
-    ofRequest({ socket, headers }) {
+    /**
+     * Who has sent a request. A connection of a trusted proxy counts for this client from now on.
+     * Undefined if the operator has blocked the client.
+     */
+    ofRequest({ socket, headers }: IncomingMessage): Source | undefined {
       const peer = peerOf(socket);
       const forwardedFor = headers["x-forwarded-for"];
       if (!isInRanges(peer, trustedProxies)) {

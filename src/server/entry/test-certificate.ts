@@ -37,12 +37,12 @@ export function writeTestCertificate(folder: string): CertificateFiles {
 }
 
 /** One value in DER (X.690 §8.1), up to 64 KB long. */
-function element(tag: number, ...parts: readonly Buffer[]): Buffer {
-  const content = Buffer.concat(parts);
+function element(tag: number, ...deps: readonly Buffer[]): Buffer {
+  const content = Buffer.concat(deps);
   const { length } = content;
   const longLength = length < 0x100 ? [0x81, length] : [0x82, length >> 8, length & 0xff];
   const head = [tag, ...(length < 0x80 ? [length] : longLength)];
   return Buffer.concat([Buffer.from(head), content]);
 }
-const sequence = (...parts: readonly Buffer[]): Buffer => element(0x30, ...parts);
+const sequence = (...deps: readonly Buffer[]): Buffer => element(0x30, ...deps);
 const integer = (value: number): Buffer => element(0x02, Buffer.from([value]));

@@ -106,12 +106,12 @@ export interface TombstoneDeps {
 }
 
 /** A message is the keys of new tombstones, one in each line. */
-export const tombstoneSubject = "erasures";
+const tombstoneSubject = "erasures";
 
 const nameTombstone = (name: string): string => `name ${sha256Hex(name)}`;
 const keyTombstone = (publicKey: string): string => `key ${sha256Hex(publicKey)}`;
 
-export const tombstonesOf = ({ name, publicKey }: ErasureTarget): readonly string[] =>
+const tombstonesOf = ({ name, publicKey }: ErasureTarget): readonly string[] =>
   publicKey === undefined ? [nameTombstone(name)] : [nameTombstone(name), keyTombstone(publicKey)];
 
 /** A live view of the naras that have these tombstones. */

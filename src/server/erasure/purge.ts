@@ -4,7 +4,6 @@
  */
 
 import * as v from "valibot";
-import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { decodeGo } from "../../nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { decodeSyncEvent, kindOf, namesIn } from "../../nara/events/sync-event.ts";
@@ -44,7 +43,7 @@ const isName: ErasureRule["matchesKey"] = (key, naras) => naras.hasName(key);
 const containsKey: ErasureRule["matchesKey"] = (key, naras) => key.split(" ").some(naras.hasKey);
 
 /** A text is the reason why erasure leaves the table alone. */
-export const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
+const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
   // One key can have claimed several names, so the values count too.
   names: {
     label: "name reservation",
@@ -127,7 +126,7 @@ const looksSchema = v.looseObject({ name: v.string(), publicKey: v.string(), tre
 
 /** A trend is named after its founder, so the looks of its followers contain that name. */
 function redactLooks(value: Uint8Array, naras: NaraSet): Uint8Array | undefined {
-  const looks = parseJsonAs(looksSchema, fromUtf8(value));
+  const looks = decodeJson(looksSchema, value);
   if (looks === undefined) return value;
   if (naras.hasName(looks.name) || naras.hasKey(looks.publicKey)) return undefined;
   const followsTrend = looks.trend !== "" && naras.hasName(founderOf(looks.trend));

@@ -232,7 +232,7 @@ export type MachineAddress = Pick<NetworkInterfaceInfo, "address" | "family" | "
 const likeliestFirst = [/^192\.168\./, /^10\./, /^172\./, /./];
 
 /** The IPv4 addresses that other machines can call, the likeliest first. */
-export function lanAddressesOf(addresses: readonly MachineAddress[]): readonly string[] {
+function lanAddressesOf(addresses: readonly MachineAddress[]): readonly string[] {
   const rankOf = (address: string): number =>
     likeliestFirst.findIndex((range) => range.test(address));
   return addresses

@@ -44,21 +44,13 @@ export interface Membership {
   leave(): void;
 }
 
-export interface Broker {
-  join(member: Member): Membership;
-  members(): readonly Member[];
-  count(): number;
-  /** False if too many messages wait. */
-  publish(topic: string, payload: Uint8Array): boolean;
-  /** Delivers all waiting messages now. */
-  flush(): void;
-}
+export type Broker = ReturnType<typeof createBroker>;
 
 /** The bytes of one slice fit into the queue of a reader that keeps up. */
 const slice = { ms: 10, bytes: limits.connection.queueBytes / 8 };
 const gatheringMs = 20;
 
-export function createBroker(clock: Pick<Clock, "monotonicMs">): Broker {
+export function createBroker(clock: Pick<Clock, "monotonicMs">) {
   const members = new Set<Member>();
   const subscribers = new Map<string, Set<Member>>();
   const waiting: PlazaMessage[] = [];
@@ -90,9 +82,9 @@ export function createBroker(clock: Pick<Clock, "monotonicMs">): Broker {
   };
 
   return {
-    members: () => [...members],
-    count: () => members.size,
-    join(member) {
+    members: (): readonly Member[] => [...members],
+    count: (): number => members.size,
+    join(member: Member): Membership {
       const filters = new Set<string>();
       const unsubscribe = (filter: string): boolean => {
         if (!filters.delete(filter)) return false;
@@ -119,7 +111,8 @@ export function createBroker(clock: Pick<Clock, "monotonicMs">): Broker {
         },
       };
     },
-    publish(topic, payload) {
+    /** False if too many messages wait. */
+    publish(topic: string, payload: Uint8Array): boolean {
       if (waitingBytes > limits.plaza.waitingBytes) return false;
       const message = messageOn(topic, payload);
       waitingBytes += sizeOf(message);
@@ -127,6 +120,7 @@ export function createBroker(clock: Pick<Clock, "monotonicMs">): Broker {
       cancelSlice ??= planSlice(lastSliceMs + gatheringMs - clock.monotonicMs());
       return true;
     },
+    /** Delivers all waiting messages now. */
     flush() {
       while (waiting.length > 0) deliverSlice();
     },
@@ -209,7 +203,7 @@ export function mayPublish(topic: string): boolean {
 }
 
 /** The part of a filter that lies inside `nara/#`. So a wildcard in the first level reveals no other topics. */
-export const narrowFilter = (filter: string): string =>
+const narrowFilter = (filter: string): string =>
   filter === "#" ? "nara/#" : filter.replace(/^\+\//, "nara/");
 
 /** Allows filters that can match a topic inside `nara/#`. */

@@ -20,22 +20,9 @@ import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { type Store, tables } from "../store/store.ts";
 
-export interface KeptChaus {
-  /**
-   * A nara's connection has ended. Its chau is published after this time, if it is valid.
-   *
-   * @param owner the nara whose chau it must be, if the connection has proven one
-   */
-  publishAfter(waitMs: number, text: string, owner?: NaraKey): Promise<void>;
-  /** The nara has proven that it is still there. */
-  cancel(nara: NaraKey): void;
-  /** The same, if this is a valid chau that is later than the waiting one. Anybody can copy an earlier one. */
-  cancelByLater(text: string, mayVerify: () => boolean): Promise<void>;
-  /** Publishes all waiting chaus now, and keeps no further ones. */
-  flush(): Promise<void>;
-}
+export type KeptChaus = ReturnType<typeof createKeptChaus>;
 
-export interface KeptChausParts extends Pick<ServerContext, "clock" | "crypto"> {
+export interface KeptChausDeps extends Pick<ServerContext, "clock" | "crypto"> {
   readonly store: Store;
   /** Its label. */
   readonly village: string;
@@ -50,9 +37,9 @@ interface WaitingChau {
 /** A nara that has lost the plaza is back within 34 s, and leaves a new chau within 5 s more. */
 export const returnToPlazaMs = 45_000;
 
-export function createKeptChaus(parts: KeptChausParts): KeptChaus {
-  const { clock, crypto, village } = parts;
-  const table = parts.store.table(tables.chaus);
+export function createKeptChaus(deps: KeptChausDeps) {
+  const { clock, crypto, village } = deps;
+  const table = deps.store.table(tables.chaus);
   const waiting = new Map<string, WaitingChau>();
   const checks = new Set<Promise<void>>();
   let isFlushed = false;
@@ -74,7 +61,7 @@ export function createKeptChaus(parts: KeptChausParts): KeptChaus {
   };
   const publish = ({ author, event }: PresenceEvent): void => {
     cancel(author);
-    parts.publish(utf8(encodeSyncEvent(event)));
+    deps.publish(utf8(encodeSyncEvent(event)));
   };
 
   const keep = async (waitMs: number, text: string, owner?: NaraKey): Promise<void> => {
@@ -85,9 +72,14 @@ export function createKeptChaus(parts: KeptChausParts): KeptChaus {
     waiting.set(keyOf(chau.author), { chau, stopTimer: clock.after(waitMs, () => publish(chau)) });
     void table.put(keyOf(chau.author), utf8(text));
   };
-  const publishAfter: KeptChaus["publishAfter"] = async (...all) => {
+  /**
+   * A nara's connection has ended. Its chau is published after this time, if it is valid.
+   *
+   * @param owner the nara whose chau it must be, if the connection has proven one
+   */
+  const publishAfter = async (waitMs: number, text: string, owner?: NaraKey): Promise<void> => {
     if (isFlushed) return;
-    const check = keep(...all);
+    const check = keep(waitMs, text, owner);
     checks.add(check);
     await check;
     checks.delete(check);
@@ -102,13 +94,16 @@ export function createKeptChaus(parts: KeptChausParts): KeptChaus {
 
   return {
     publishAfter,
+    /** The nara has proven that it is still there. */
     cancel,
-    async cancelByLater(text, mayVerify) {
+    /** The same, if this is a valid chau that is later than the waiting one. Anybody can copy an earlier one. */
+    async cancelByLater(text: string, mayVerify: () => boolean): Promise<void> {
       const chau = waiting.size === 0 ? undefined : read(text);
       if (chau === undefined || !waiting.has(keyOf(chau.author)) || !mayVerify()) return;
       if (await isLatestValid(chau)) cancel(chau.author);
     },
-    async flush() {
+    /** Publishes all waiting chaus now, and keeps no further ones. */
+    async flush(): Promise<void> {
       isFlushed = true;
       await Promise.all(checks);
       for (const { chau } of [...waiting.values()]) publish(chau);

@@ -6,17 +6,6 @@ import { accept, errorMessage, type Outcome, refuse } from "../../nara/base/outc
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import { limits } from "../base/limits.ts";
 
-export interface PacketReader {
-  push(bytes: Uint8Array): void;
-  /**
-   * Undefined until a packet is complete. After a refusal, close the connection. A PUBLISH that is `too large`
-   * is skipped instead, because others can make a Go nara publish long answers.
-   */
-  next(): Outcome<Packet | "too large" | undefined, MqttError>;
-  /** Bytes that are kept until their packet is complete. */
-  unfinishedBytes(): number;
-}
-
 /** A CONNECT with a name, a user and a password of a kilobyte each, or the filters of a nara. */
 const maxOtherBytes = 4 * 1024;
 /** The first byte of a PUBLISH, without its flags (MQTT 3.1.1 §3.3.1). */
@@ -26,7 +15,7 @@ const publishByte = 0x30;
  * Reads the MQTT packets of a client. `mqtt-packet` would collect up to 256 MB of one packet, so the length
  * is checked first, and it gets only whole packets.
  */
-export function createPacketReader(): PacketReader {
+export function createPacketReader() {
   const waiting = createByteQueue();
   const parser = mqttPacket.parser();
   let bytesToSkip = 0;
@@ -51,13 +40,18 @@ export function createPacketReader(): PacketReader {
   };
 
   return {
+    /** Bytes that are kept until their packet is complete. */
     unfinishedBytes: waiting.length,
-    push(bytes) {
+    push(bytes: Uint8Array) {
       const skipped = Math.min(bytesToSkip, bytes.length);
       bytesToSkip -= skipped;
       waiting.push(bytes.subarray(skipped));
     },
-    next() {
+    /**
+     * Undefined until a packet is complete. After a refusal, close the connection. A PUBLISH that is `too large`
+     * is skipped instead, because others can make a Go nara publish long answers.
+     */
+    next(): Outcome<Packet | "too large" | undefined, MqttError> {
       const header = readPacketHeader(waiting.at);
       if (header === "malformed") return malformed("Invalid length");
       if (header === "unfinished") return accept(undefined);

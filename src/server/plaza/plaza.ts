@@ -55,7 +55,7 @@ export interface ServerPlaza extends Plaza {
   stop(): Promise<void>;
 }
 
-export interface PlazaParts extends ServerContext {
+export interface PlazaDeps extends ServerContext {
   readonly store: Store;
   readonly blocklist: Blocklist;
   readonly erasures: NaraSet;
@@ -71,8 +71,8 @@ interface PlazaClient {
 
 const goingAwayText = "the plaza's server is going away";
 
-export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Uplink): ServerPlaza {
-  const { clock, log, warn, metrics, blocklist } = parts;
+export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink): ServerPlaza {
+  const { clock, log, warn, metrics, blocklist } = deps;
   const [settings, place] = [limitsOf(village), labelOf(village)];
   const isOfWebsite = typeof village === "string";
   const broker = createBroker(clock);
@@ -84,7 +84,7 @@ export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Upli
   const publish = (topic: string, payload: Uint8Array, qos: PlazaQos): boolean =>
     uplink?.publish(topic, payload, qos) ?? broker.publish(topic, payload);
   const chaus = createKeptChaus({
-    ...parts,
+    ...deps,
     village: place,
     publish: (one) => publish(chauTopic, one, 0),
   });
@@ -96,7 +96,7 @@ export function createPlaza(parts: PlazaParts, village: VillageId, uplink?: Upli
   const isFromErased = (topic: string, senders: readonly string[]): boolean =>
     topic !== chauTopic &&
     senders.some((sender) =>
-      sender.endsWith("=") ? parts.erasures.hasKey(sender) : parts.erasures.hasName(sender),
+      sender.endsWith("=") ? deps.erasures.hasKey(sender) : deps.erasures.hasName(sender),
     );
 
   uplink?.onFrame(({ topic, payload, retained }) => {

@@ -25,7 +25,7 @@ import {
   createPlaza,
   labelOf,
   limitsOf,
-  type PlazaParts,
+  type PlazaDeps,
   type ServerPlaza,
   type VillageId,
 } from "./plaza.ts";
@@ -40,7 +40,7 @@ export interface VillageResidents {
 
 export type StartResidents = (village: VillageId, plaza: ServerPlaza) => Promise<VillageResidents>;
 
-export interface VillagesParts extends PlazaParts {
+export interface VillagesDeps extends PlazaDeps {
   readonly leases: Leases;
   readonly census: Census;
   /** The only websites that may have a village. An empty list means all. */
@@ -57,26 +57,7 @@ export interface Seat {
   leave(): void;
 }
 
-export interface Villages {
-  readonly first: ServerPlaza;
-  /** Undefined unless the village is open at this server. */
-  plazaOf(village: VillageId): ServerPlaza | undefined;
-  /** The naras with a seat, at all servers. */
-  sizeOf(village: VillageId): number;
-  /** Opens the village if it rests. A refusal is for the nara's person. */
-  seat(village: VillageId, source: Source): Outcome<Seat>;
-  /** Takes a WebSocket for a plaza. A reader of a website gets a seat. Other naras get theirs with their tunnel. */
-  admit(village: VillageId, connection: Connection): void;
-  /** Runs the residents of at most so many own villages, of which it keeps the earliest. */
-  hostAtMost(count: number): void;
-  gauges(): Readonly<Record<"villages_open" | "villages_hosted" | "plaza_clients", number>>;
-  /** Before this, no residents run. */
-  startHosting(start: StartResidents): void;
-  /** The residents hear the chaus that still wait, and leave. Other servers can take them over. */
-  stopHosting(): Promise<void>;
-  /** Disconnects all clients. */
-  stop(): Promise<void>;
-}
+export type Villages = ReturnType<typeof createVillages>;
 
 type VillageState =
   | { readonly is: "guest" }
@@ -99,8 +80,8 @@ interface Village {
 const tendEveryMs = 2000;
 const noRoomText = "this server has no room for another village";
 
-export function createVillages(parts: VillagesParts): Villages {
-  const { clock, log, warn, census, websites } = parts;
+export function createVillages(deps: VillagesDeps) {
+  const { clock, log, warn, census, websites } = deps;
   const villages = new Map<VillageId, Village>();
   /** For each kind, the villages whose residents run here, the earliest first. */
   const own = { hosted: new Set<Village>(), room: limits.village.hosted };
@@ -121,7 +102,7 @@ export function createVillages(parts: VillagesParts): Villages {
 
   const takeResidents = async (village: Village, start: StartResidents): Promise<VillageState> => {
     const { id, plaza } = village;
-    const lease = await parts.leases.take(labelOf(id));
+    const lease = await deps.leases.take(labelOf(id));
     // Other villages may have taken the last room meanwhile.
     if (lease === undefined || !hasRoomFor(village)) {
       await lease?.release();
@@ -171,7 +152,7 @@ export function createVillages(parts: VillagesParts): Villages {
   };
 
   const add = (id: VillageId): Village => {
-    const plaza = createPlaza(parts, id, parts.uplinkOf(id));
+    const plaza = createPlaza(deps, id, deps.uplinkOf(id));
     const times = { usedAtMs: clock.monotonicMs(), inhabitedAtMs: Number.NEGATIVE_INFINITY };
     const village: Village = {
       id,
@@ -237,7 +218,8 @@ export function createVillages(parts: VillagesParts): Villages {
     return village;
   };
 
-  const seat: Villages["seat"] = (id, source) => {
+  /** Opens the village if it rests. A refusal is for the nara's person. */
+  const seat = (id: VillageId, source: Source): Outcome<Seat> => {
     const isAwake = isInhabited(id) || villages.get(id)?.state.is === "host";
     const village = isAwake ? open(id, source) : wake(id, source);
     if (!village.ok) return village;
@@ -261,10 +243,13 @@ export function createVillages(parts: VillagesParts): Villages {
 
   return {
     first: add(firstVillage).plaza,
-    plazaOf: (id) => villages.get(id)?.plaza,
+    /** Undefined unless the village is open at this server. */
+    plazaOf: (id: VillageId): ServerPlaza | undefined => villages.get(id)?.plaza,
+    /** The naras with a seat, at all servers. */
     sizeOf,
     seat,
-    admit(id, connection) {
+    /** Takes a WebSocket for a plaza. A reader of a website gets a seat. Other naras get theirs with their tunnel. */
+    admit(id: VillageId, connection: Connection) {
       if (typeof id === "string" && websites.length > 0 && !websites.includes(id)) {
         const allowed = `With --embed-on, its name must be one of: ${websites.join(", ")}.`;
         warn("plaza", `Refused the village ${JSON.stringify(id)}. ${allowed}`);
@@ -278,7 +263,8 @@ export function createVillages(parts: VillagesParts): Villages {
       connection.onClose(entered.value.leave);
       entered.value.plaza.admit(connection);
     },
-    hostAtMost(count) {
+    /** Runs the residents of at most so many own villages, of which it keeps the earliest. */
+    hostAtMost(count: number) {
       own.room = count;
     },
     gauges: () => ({
@@ -286,11 +272,13 @@ export function createVillages(parts: VillagesParts): Villages {
       villages_hosted: all().filter(({ state }) => state.is === "host").length,
       plaza_clients: all().reduce((sum, { plaza }) => sum + plaza.clientNames().length, 0),
     }),
-    startHosting(start) {
+    /** Before this, no residents run. */
+    startHosting(start: StartResidents) {
       startResidents = start;
       tendAll();
     },
-    async stopHosting() {
+    /** The residents hear the chaus that still wait, and leave. Other servers can take them over. */
+    async stopHosting(): Promise<void> {
       stopTending();
       await Promise.all(all().map(({ plaza }) => plaza.flush()));
       startResidents = undefined;
@@ -301,41 +289,34 @@ export function createVillages(parts: VillagesParts): Villages {
       };
       await Promise.all(all().map(rest));
     },
-    async stop() {
+    /** Disconnects all clients. */
+    async stop(): Promise<void> {
       await Promise.all(all().map(({ plaza }) => plaza.stop()));
     },
   };
 }
 
 /** Decides in which village a nara lives, and remembers it (docs/explanation/villages.md). */
-export interface Homes {
-  /** Undefined for a nara that was given no village, such as a Go nara. It can only be in the first one. */
-  homeOf(name: string): Promise<number | undefined>;
-  keep(name: string, village: number): Promise<unknown>;
-  /** @param wish undefined for a nara that cannot follow the relay to another village */
-  seat(
-    name: string,
-    wish: VillageWish | undefined,
-    source: Source,
-  ): Promise<Outcome<Seat & { readonly village: number }>>;
-}
+export type Homes = ReturnType<typeof createHomes>;
 
-export interface HomesParts {
+export interface HomesDeps {
   readonly store: Store;
   readonly villages: Pick<Villages, "seat" | "sizeOf">;
   /** Undefined: all naras live in the first village. */
   readonly villageSize: number | undefined;
 }
 
-export function createHomes({ store, villages, villageSize }: HomesParts): Homes {
+export function createHomes({ store, villages, villageSize }: HomesDeps) {
   const table = store.table(tables.homes);
 
-  const homeOf: Homes["homeOf"] = async (name) => {
+  /** Undefined for a nara that was given no village, such as a Go nara. It can only be in the first one. */
+  const homeOf = async (name: string): Promise<number | undefined> => {
     if (villageSize === undefined) return undefined;
     const stored = await table.get(name);
     return (stored && Number(fromUtf8(stored))) || (await readRegistration(store, name))?.village;
   };
-  const keep: Homes["keep"] = (name, village) => table.put(name, utf8(String(village)));
+  const keep = (name: string, village: number): Promise<unknown> =>
+    table.put(name, utf8(String(village)));
 
   const forNewcomer = (size: number, present: number, ofFriend: number | undefined): number => {
     // It is running, and the store has lost its home. Anybody can say so, so the number must be a small one.
@@ -355,7 +336,12 @@ export function createHomes({ store, villages, villageSize }: HomesParts): Homes
   return {
     homeOf,
     keep,
-    async seat(name, wish, source) {
+    /** @param wish undefined for a nara that cannot follow the relay to another village */
+    async seat(
+      name: string,
+      wish: VillageWish | undefined,
+      source: Source,
+    ): Promise<Outcome<Seat & { readonly village: number }>> {
       if (wish === undefined || villageSize === undefined) return seatIn(firstVillage, source);
       const home = await homeOf(name);
       const ofFriend = home === undefined && wish.near !== "" ? await homeOf(wish.near) : undefined;

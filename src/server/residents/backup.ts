@@ -33,11 +33,12 @@ import {
   pinAcquaintance,
 } from "../../nara/trust/acquaintances.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
+import { dayMs } from "../base/limits.ts";
 import { type Store, type Table, tables } from "../store/store.ts";
 
 export type SavedResident = MemoryOwner & Pick<Nara, "name" | "runtime">;
 
-export interface BackupParts {
+export interface BackupDeps {
   /** Then residents that were online just now go on at this server, and have not restarted. */
   readonly isInCluster?: boolean;
   readonly store: Store;
@@ -49,31 +50,21 @@ export interface BackupParts {
   readonly residents: readonly Guide[];
 }
 
-export interface ResidentsBackup {
-  /**
-   * To be awaited before the resident starts. Then it has all keys and lives. If there are many events, it gets
-   * the rest while it runs.
-   */
-  restore(resident: SavedResident): Promise<void>;
-  /** Writes what has changed, after all earlier calls. Logs a failure. @param residents those that have started */
-  write(residents: readonly SavedResident[]): Promise<void>;
-  /** Another server has the backup now. So a write that is under way goes no further. */
-  abandon(): void;
-}
+export type ResidentsBackup = ReturnType<typeof openBackup>;
 
 /** A resident waits this long for its events. Visitors should not find an empty plaza. */
 const maxRestoreWaitMs = 2000;
 const eventsPerBatch = 2000;
 
 /** Returns at once, and reads the backup in the background. */
-export function openBackup(parts: BackupParts): ResidentsBackup {
-  const { village = firstVillage, clock, residents: keys } = parts;
+export function openBackup(deps: BackupDeps) {
+  const { village = firstVillage, clock, residents: keys } = deps;
   const log = (level: "info" | "warn" | "error", text: string): void =>
-    parts.log({ level, service: "backup", text });
+    deps.log({ level, service: "backup", text });
   // Anybody can cause new villages, so they cannot take the room of the first one. That one opens both tables,
   // because a cluster cannot create a table later while one of its nodes is away.
-  const ofFirst = parts.store.table(tables.backup);
-  const ofOthers = parts.store.table(tables.villageBackups);
+  const ofFirst = deps.store.table(tables.backup);
+  const ofOthers = deps.store.table(tables.villageBackups);
   const [kept, prefix] = village === firstVillage ? [ofFirst, "main"] : [ofOthers, `${village}`];
   let isAbandoned = false;
   const table: Table = {
@@ -108,7 +99,7 @@ export function openBackup(parts: BackupParts): ResidentsBackup {
 
   const hasStopped = ({ name, life }: Acquaintance, nowMs: number): boolean =>
     isResident(name) &&
-    !(parts.isInCluster && life.online === "ONLINE" && nowMs - life.lastSeenMs <= provenOnlineMs);
+    !(deps.isInCluster && life.online === "ONLINE" && nowMs - life.lastSeenMs <= provenOnlineMs);
 
   const readSummaries = async (): Promise<readonly Acquaintance[]> => {
     const { items, damaged } = await summaryList.read();
@@ -182,7 +173,11 @@ export function openBackup(parts: BackupParts): ResidentsBackup {
   };
 
   return {
-    async restore(resident) {
+    /**
+     * To be awaited before the resident starts. Then it has all keys and lives. If there are many events, it gets
+     * the rest while it runs.
+     */
+    async restore(resident: SavedResident): Promise<void> {
       const { keyring, lives } = resident.runtime;
       for (const entry of await summaries)
         if (pinAcquaintance(keyring, entry)) lives.restore(entry.name, entry.life);
@@ -191,10 +186,12 @@ export function openBackup(parts: BackupParts): ResidentsBackup {
         void restoreEvents(resident).then(cancel).then(resolve);
       });
     },
-    write(residents) {
+    /** Writes what has changed, after all earlier calls. Logs a failure. @param residents those that have started */
+    write(residents: readonly SavedResident[]): Promise<void> {
       writing = writing.then(() => write([...residents]));
       return writing;
     },
+    /** Another server has the backup now. So a write that is under way goes no further. */
     abandon() {
       isAbandoned = true;
     },
@@ -219,7 +216,7 @@ const encodeSummary = (entry: Acquaintance): string => encodeGo(acquaintanceType
 const valueIn = <Value>(decoded: Outcome<Value, unknown>): Value | undefined =>
   decoded.ok ? decoded.value : undefined;
 
-export interface ChunkedListParts<Item> {
+export interface ChunkedListDeps<Item> {
   readonly table: Table;
   readonly prefix: string;
   readonly clock: Pick<Clock, "nowNs">;
@@ -233,23 +230,15 @@ export interface ChunkedListParts<Item> {
   decode(line: string): Item | undefined;
 }
 
-export interface ChunkedList<Item> {
-  /** The oldest chunks first. After a crash, an item may be in two of them. To be called once, before `write`. */
-  read(): Promise<{ readonly items: readonly Item[]; readonly damaged: number }>;
-  /** Replaces the list. One call at a time. @returns false if the store has refused a chunk */
-  write(items: readonly Item[]): Promise<boolean>;
-}
-
 /** A longer part is ended. With one more line, it is still below the 1 MiB that a value in NATS may have. */
 const partBytes = 500_000;
-const dayMs = 86_400_000;
 
 /**
  * A long list in a table of the store, as lines of text in chunks by time. Old items rarely change, so most
  * chunks are not written again. A key is `PREFIX/PERIOD/PART`, such as `main/events/2026-05-17/0`.
  */
-export function createChunkedList<Item>(parts: ChunkedListParts<Item>): ChunkedList<Item> {
-  const { table, prefix, clock, timeOf, versionOf, encode, decode } = parts;
+export function createChunkedList<Item>(deps: ChunkedListDeps<Item>) {
+  const { table, prefix, clock, timeOf, versionOf, encode, decode } = deps;
   /** For each period in the table, the digest of its items. */
   const stored = new Map<string, string>();
   /** The keys that could not be read. They are neither replaced nor deleted, so the next start can try again. */
@@ -276,7 +265,8 @@ export function createChunkedList<Item>(parts: ChunkedListParts<Item>): ChunkedL
   };
 
   return {
-    async read() {
+    /** The oldest chunks first. After a crash, an item may be in two of them. To be called once, before `write`. */
+    async read(): Promise<{ readonly items: readonly Item[]; readonly damaged: number }> {
       const periods = new Map<string, Item[]>();
       let damaged = 0;
       for (const key of (await table.list(`${prefix}/`)).toSorted()) {
@@ -292,7 +282,8 @@ export function createChunkedList<Item>(parts: ChunkedListParts<Item>): ChunkedL
       for (const [period, items] of periods) stored.set(period, damaged ? "" : digestOf(items));
       return { items: [...periods.values()].flat(), damaged: damaged + unread.size };
     },
-    async write(items) {
+    /** Replaces the list. One call at a time. @returns false if the store has refused a chunk */
+    async write(items: readonly Item[]): Promise<boolean> {
       const periodOf = periodsAt(msOf(clock.nowNs()));
       const periods = new Map<string, Item[]>();
       for (const item of items) listAt(periods, periodOf(timeOf(item))).push(item);

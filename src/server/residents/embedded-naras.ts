@@ -12,30 +12,16 @@ import type { Nara } from "../../nara/nara.ts";
 import { isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
 import type { EmbeddedNara, LastAction } from "../../nara/view/view.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
-import { limits } from "../base/limits.ts";
+import { dayMs, limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { Homes } from "../plaza/villages.ts";
 import { type KnownNara, readLooks } from "../store/records.ts";
-import { type Store, type Table, tables } from "../store/store.ts";
+import { encodeJson, type Store, type Table, tables } from "../store/store.ts";
 
 /** The part of a resident that is asked. */
 export type AskedResident = Pick<Nara, "name" | "neighbour" | "neighbours" | "runtime" | "me">;
 
-export interface EmbeddedNaras {
-  /**
-   * Asks the residents of the nara's village, at whichever server they run. If they rest or have forgotten it, it is
-   * asleep and looks as it did when it was last written. Undefined if none has met it.
-   *
-   * @param name any text
-   */
-  lookUp(name: string): Promise<EmbeddedNara | undefined>;
-  /** The same for a website, which may show the nara for years. So its looks are kept for longer. */
-  find(name: string): Promise<EmbeddedNara | undefined>;
-  /** The key of `lookUp`, but only if it has signed this name. */
-  provenKeyOf(name: string): Promise<string | undefined>;
-  /** Answers for a village whose residents run here. */
-  answerFor(village: number): VillageLooks;
-}
+export type EmbeddedNaras = ReturnType<typeof createEmbeddedNaras>;
 
 export interface VillageLooks {
   /** Asks this resident from now on. */
@@ -45,7 +31,7 @@ export interface VillageLooks {
   stop(): void;
 }
 
-export interface EmbeddedNarasParts {
+export interface EmbeddedNarasDeps {
   readonly store: Store;
   readonly bus: Bus;
   readonly homes: Pick<Homes, "homeOf">;
@@ -55,7 +41,7 @@ export interface EmbeddedNarasParts {
 const subjectOf = (village: number): string => `looks in ${village}`;
 const answerMs = 2000;
 
-export function createEmbeddedNaras({ store, bus, homes }: EmbeddedNarasParts): EmbeddedNaras {
+export function createEmbeddedNaras({ store, bus, homes }: EmbeddedNarasDeps) {
   const met = openKeptLooks(store.table(tables.metLooks));
   const embedded = openKeptLooks(store.table(tables.embeddedLooks));
 
@@ -76,10 +62,11 @@ export function createEmbeddedNaras({ store, bus, homes }: EmbeddedNarasParts): 
     return nara && village !== firstVillage ? { ...nara, village } : nara;
   };
 
-  const answerFor: EmbeddedNaras["answerFor"] = (village) => {
+  /** Answers for a village whose residents run here. */
+  const answerFor = (village: number): VillageLooks => {
     const residents = new Map<AskedResident, LastActions>();
     const subscription = bus.subscribe(subjectOf(village), async (name) =>
-      utf8(JSON.stringify(askResidents(residents, fromUtf8(name)) ?? null)),
+      encodeJson(askResidents(residents, fromUtf8(name)) ?? null),
     );
     return {
       add: (resident) => void residents.set(resident, followLastActions(resident.runtime.ledger)),
@@ -97,13 +84,22 @@ export function createEmbeddedNaras({ store, bus, homes }: EmbeddedNarasParts): 
   };
 
   return {
-    lookUp: async (name) => toEmbedded(await lookUp(name)),
-    async provenKeyOf(name) {
+    /**
+     * Asks the residents of the nara's village, at whichever server they run. If they rest or have forgotten it, it is
+     * asleep and looks as it did when it was last written. Undefined if none has met it.
+     *
+     * @param name any text
+     */
+    lookUp: async (name: string): Promise<EmbeddedNara | undefined> =>
+      toEmbedded(await lookUp(name)),
+    /** The key of `lookUp`, but only if it has signed this name. */
+    async provenKeyOf(name: string): Promise<string | undefined> {
       const nara = await lookUp(name);
       return nara?.isKeyProven ? nara.publicKey : undefined;
     },
     answerFor,
-    async find(name) {
+    /** The same for a website, which may show the nara for years. So its looks are kept for longer. */
+    async find(name: string): Promise<EmbeddedNara | undefined> {
       const nara = await lookUp(name);
       if (nara?.aura.primary && !embedded.has(nara)) void embedded.keep(nara);
       return toEmbedded(nara);
@@ -143,7 +139,7 @@ function openKeptLooks(table: Table) {
   /** What this process has stored today. Unchanged looks are stored again after that, so that they do not expire. */
   const written = new LRUCache<string, string>({
     max: limits.server.remembered,
-    ttl: 86_400_000,
+    ttl: dayMs,
     ttlAutopurge: true,
   });
   /** Without the buzz, which changes all the time. */

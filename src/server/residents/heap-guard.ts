@@ -17,7 +17,7 @@ export interface GuardedResident {
   setMemory(memory: MemoryProfile): void;
 }
 
-export interface HeapGuardParts {
+export interface HeapGuardDeps {
   readonly clock: Pick<Clock, "monotonicMs">;
   readonly log: Log;
   /** What the operator has chosen. */
@@ -27,15 +27,15 @@ export interface HeapGuardParts {
 }
 
 /** The rest of the heap is needed for lists that are being read, and by the garbage collector. */
-export const nearlyFullShare = 0.7;
+const nearlyFullShare = 0.7;
 /** Below this share, there is room for twice as many events. */
-export const enoughRoomShare = 0.45;
+const enoughRoomShare = 0.45;
 /** Forgetting takes some seconds. Only then does the heap show the effect. */
 export const pauseAfterChangeMs = 10_000;
 
 /** @returns a function to call after each full garbage collection, with the share of the heap that is in use */
-export function createHeapGuard(parts: HeapGuardParts): (usedShare: number) => void {
-  const { clock, log, memory, villages } = parts;
+export function createHeapGuard(deps: HeapGuardDeps): (usedShare: number) => void {
+  const { clock, log, memory, villages } = deps;
   let maxEvents = memory.maxEvents;
   let maxVillages = limits.village.hosted;
   /** The limit that each resident has got. Residents of new villages have none yet. */
@@ -45,7 +45,7 @@ export function createHeapGuard(parts: HeapGuardParts): (usedShare: number) => v
   const wantedEvents = (usedShare: number): number => {
     if (usedShare < enoughRoomShare) return Math.min(memory.maxEvents, 2 * maxEvents);
     if (usedShare < nearlyFullShare) return maxEvents;
-    const counts = parts.residents().map(({ runtime }) => runtime.ledger.count());
+    const counts = deps.residents().map(({ runtime }) => runtime.ledger.count());
     return Math.min(maxEvents, Math.max(minMemoryEvents, Math.floor(Math.max(0, ...counts) / 2)));
   };
 
@@ -67,7 +67,7 @@ export function createHeapGuard(parts: HeapGuardParts): (usedShare: number) => v
 
   return (usedShare) => {
     const isTooSoon = clock.monotonicMs() - changedAtMs < pauseAfterChangeMs;
-    if (isTooSoon || parts.residents().length === 0) return;
+    if (isTooSoon || deps.residents().length === 0) return;
     limitVillages(wantedVillages(usedShare));
     const wanted = wantedEvents(usedShare);
     if (wanted !== maxEvents) changedAtMs = clock.monotonicMs();
@@ -78,7 +78,7 @@ export function createHeapGuard(parts: HeapGuardParts): (usedShare: number) => v
       log({ level: "warn", service: "residents", text });
     }
     maxEvents = wanted;
-    for (const { runtime, setMemory } of parts.residents()) {
+    for (const { runtime, setMemory } of deps.residents()) {
       if ((limited.get(runtime) ?? memory.maxEvents) !== maxEvents)
         setMemory({ ...memory, maxEvents });
       limited.set(runtime, maxEvents);

@@ -18,7 +18,7 @@ import { countUnprovedCheckpoints } from "../../nara/trust/checkpoint-proof.ts";
 import { errorReason, replaceFile } from "../base/file-system.ts";
 import type { Options } from "../options/options.ts";
 
-export interface MemoriesParts {
+export interface MemoriesDeps {
   readonly options: Pick<Options, "memories" | "dump">;
   readonly log: Log;
   /** How many residents will read the file. */
@@ -40,7 +40,7 @@ export interface Memories {
   write(residents: readonly Pick<MemoryOwner, "memories">[]): Promise<void>;
 }
 
-export function createMemories({ options, log, expected, soulsFile }: MemoriesParts): Memories {
+export function createMemories({ options, log, expected, soulsFile }: MemoriesDeps): Memories {
   const { memories: source, dump: target } = options;
   let notRestored = source === undefined ? 0 : expected;
   let writing = Promise.resolve();

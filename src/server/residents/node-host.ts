@@ -7,8 +7,8 @@ import { createNara, type Nara, type NaraParts } from "../../nara/nara.ts";
 
 /** Creates a nara that lives in a server. It proposes its first checkpoint early, and can be a guide. */
 export const createResidentNara = (
-  parts: Omit<NaraParts, "checkpointSchedule" | "extraEndpoints">,
-): Nara => createNara({ ...parts, checkpointSchedule: "early", extraEndpoints: residentEndpoints });
+  deps: Omit<NaraParts, "checkpointSchedule" | "extraEndpoints">,
+): Nara => createNara({ ...deps, checkpointSchedule: "early", extraEndpoints: residentEndpoints });
 
 const mib = 1024 * 1024;
 

@@ -31,7 +31,7 @@ import { type Resident, type Residents, startResidents } from "./residents.ts";
 import { soulsOfVillage } from "./souls.ts";
 import { createTroupe, createWelcome, startDailyLife } from "./troupe.ts";
 
-export interface OwnResidentsParts extends ServerContext {
+export interface OwnResidentsDeps extends ServerContext {
   readonly options: Options;
   readonly store: Store;
   /** Those of the first village. */
@@ -54,9 +54,9 @@ export const guideOf = (crypto: ServerContext["crypto"], { name, soul }: Identit
 });
 
 /** Refuses if the options name files that cannot be used. */
-export async function prepareResidents(parts: OwnResidentsParts) {
-  const { clock, crypto, log, options, relay } = parts;
-  const expected = parts.identities.length;
+export async function prepareResidents(deps: OwnResidentsDeps) {
+  const { clock, crypto, log, options, relay } = deps;
+  const expected = deps.identities.length;
   const memories = createMemories({ options, log, expected, soulsFile: options.soulsFile });
   const usable = await memories.checkFiles();
   if (!usable.ok) return usable;
@@ -64,7 +64,7 @@ export async function prepareResidents(parts: OwnResidentsParts) {
     identities,
     keys: identities.map((identity) => guideOf(crypto, identity)),
   });
-  const ofFirst = withKeys(parts.identities);
+  const ofFirst = withKeys(deps.identities);
 
   const claimName = async (resident: Identity): Promise<boolean> =>
     (await relay?.names.claim(guideOf(crypto, resident))) !== "another's";
@@ -74,7 +74,7 @@ export async function prepareResidents(parts: OwnResidentsParts) {
     max: limits.server.remembered,
     ttl: limits.plaza.emptyMs,
     ttlAutopurge: true,
-    memoMethod: (village) => soulsOfVillage(parts, village, count, { claimName }).then(withKeys),
+    memoMethod: (village) => soulsOfVillage(deps, village, count, { claimName }).then(withKeys),
   });
   const soulsOf = async (village: number) =>
     village === firstVillage ? ofFirst : lately.memo(village);
@@ -88,13 +88,13 @@ export async function prepareResidents(parts: OwnResidentsParts) {
   const start = async (village: number, plaza: ServerPlaza): Promise<VillageResidents> => {
     const isFirst = village === firstVillage;
     const { identities, keys } = await soulsOf(village);
-    for (const { name } of keys) void parts.homes.keep(name, village);
+    for (const { name } of keys) void deps.homes.keep(name, village);
     const mostEvents = isFirst ? Infinity : limits.village.events;
     const capped = (memory: MemoryProfile): MemoryProfile => ({
       ...memory,
       maxEvents: Math.min(memory.maxEvents, mostEvents),
     });
-    const { joined, ...residents } = runVillage(parts, {
+    const { joined, ...residents } = runVillage(deps, {
       village,
       plaza,
       identities,
@@ -133,7 +133,7 @@ export async function prepareResidents(parts: OwnResidentsParts) {
     /** What a Go nara gets when it subscribes to this topic. */
     recentMessagesOn: (topic: string) => recentHeyTheres(topic, inFirst?.() ?? [], clock.nowNs()),
     /** Those of the first village. Each resolves when its resident has joined, if the web APIs are on. */
-    webApis: () => parts.identities.map(webApiOf),
+    webApis: () => deps.identities.map(webApiOf),
     /** Writes the memories of the first village into the file of `--dump`, and logs the result. */
     dump: async () => inFirst && memories.write(inFirst()),
   });
@@ -148,8 +148,8 @@ interface VillageRun {
   onJoined(resident: Resident): void;
 }
 
-function runVillage(parts: OwnResidentsParts, run: VillageRun): Residents {
-  const { clock, crypto, random, options, relay } = parts;
+function runVillage(deps: OwnResidentsDeps, run: VillageRun): Residents {
+  const { clock, crypto, random, options, relay } = deps;
   const { village, plaza, keys } = run;
   const hasOwnPlaza = options.plaza.length === 0;
   /** Only a tunnel proves a name. In a cluster, the nara may use the plaza of another server. */
@@ -166,19 +166,19 @@ function runVillage(parts: OwnResidentsParts, run: VillageRun): Residents {
     hasTunnel: (name) => relay?.hasVisitor(name) ?? false,
   });
   const welcome = createWelcome(troupe);
-  const looks = parts.embeddedNaras.answerFor(village);
+  const looks = deps.embeddedNaras.answerFor(village);
   const isInCluster = options.nats.length > 0;
   const backup = options.backup
-    ? openBackup({ ...parts, village, residents: keys, isInCluster })
+    ? openBackup({ ...deps, village, residents: keys, isInCluster })
     : undefined;
   const afterChau: Cancel[] = [looks.stop];
   const residents: Residents = startResidents({
-    ...parts,
+    ...deps,
     plaza,
     identities: run.identities,
     // A joined plaza is older than the residents, so they must learn from the naras there.
     guides: hasOwnPlaza ? keys.slice(0, maxGuides) : [],
-    create: (identity, ports) => parts.create(identity, ports, run.memory),
+    create: (identity, ports) => deps.create(identity, ports, run.memory),
     prepare: async (resident) => backup?.restore(resident),
     meshOf(identity) {
       const mesh = relay?.connectResident(

@@ -40,7 +40,7 @@ export interface Resident
   stopWithoutChau(): Promise<void>;
 }
 
-export interface ResidentsParts {
+export interface ResidentsDeps {
   readonly identities: readonly Identity[];
   readonly clock: Clock;
   readonly random: Random;
@@ -58,22 +58,15 @@ export interface ResidentsParts {
   onJoined?(resident: Resident): void;
 }
 
-export interface Residents {
-  /** The residents that have joined. */
-  joined(): readonly Resident[];
-  /** Never resolves if they are stopped before. */
-  readonly allJoined: Promise<unknown>;
-  /** All residents say chau at the same time, unless they go on at another server. */
-  stop(isReplaced?: boolean): Promise<void>;
-}
+export type Residents = ReturnType<typeof startResidents>;
 
 /** Time between two residents that join, so that not all howdys come at the same time. */
 const residentStaggerMs = 400;
 /** All residents have joined after this time, however many there are. */
 const maxJoinMs = 10_000;
 
-export function startResidents(parts: ResidentsParts): Residents {
-  const { identities, clock, random, crypto, plaza } = parts;
+export function startResidents(deps: ResidentsDeps) {
+  const { identities, clock, random, crypto, plaza } = deps;
   const staggerMs = Math.min(residentStaggerMs, maxJoinMs / Math.max(1, identities.length));
   const joined: Resident[] = [];
   const sharing = createResidentSharing(() => joined.map(({ runtime }) => runtime.ledger));
@@ -83,14 +76,14 @@ export function startResidents(parts: ResidentsParts): Residents {
     // Many villages may open at the same time, and each resident takes some milliseconds.
     await clock.yieldToEventLoop();
     if (isStopping) return;
-    const log: Log = (line) => parts.log({ ...line, service: `${identity.name} ${line.service}` });
-    const mesh = { ...(parts.meshOf?.(identity) ?? noMesh), guides: () => parts.guides };
-    const resident = parts.create(identity, { clock, random, crypto, plaza, mesh, log, sharing });
-    await parts.prepare?.(resident);
+    const log: Log = (line) => deps.log({ ...line, service: `${identity.name} ${line.service}` });
+    const mesh = { ...(deps.meshOf?.(identity) ?? noMesh), guides: () => deps.guides };
+    const resident = deps.create(identity, { clock, random, crypto, plaza, mesh, log, sharing });
+    await deps.prepare?.(resident);
     if (isStopping) return;
     joined.push(resident);
     resident.start();
-    parts.onJoined?.(resident);
+    deps.onJoined?.(resident);
   };
   const scheduled: Cancel[] = [];
   const joinLater = (identity: Identity, index: number): Promise<void> =>
@@ -98,9 +91,12 @@ export function startResidents(parts: ResidentsParts): Residents {
       scheduled.push(clock.after(index * staggerMs, () => resolve(join(identity))));
     });
   return {
-    joined: () => joined,
+    /** The residents that have joined. */
+    joined: (): readonly Resident[] => joined,
+    /** Never resolves if they are stopped before. */
     allJoined: Promise.all(identities.map(joinLater)),
-    stop: async (isReplaced) => {
+    /** All residents say chau at the same time, unless they go on at another server. */
+    stop: async (isReplaced?: boolean): Promise<void> => {
       isStopping = true;
       for (const cancel of scheduled) cancel();
       await Promise.all(joined.map((one) => (isReplaced ? one.stopWithoutChau() : one.stop())));
@@ -143,7 +139,7 @@ const bytesPerMessage = 2 * 1024;
 
 /** The residents of the village of a website. New ones replace them before they remember too much. */
 export function startWebsiteResidents(
-  parts: Pick<ResidentsParts, "clock" | "random" | "crypto" | "log" | "create">,
+  deps: Pick<ResidentsDeps, "clock" | "random" | "crypto" | "log" | "create">,
   plaza: Plaza,
 ): VillageResidents {
   /** Undefined after the stop. */
@@ -153,9 +149,9 @@ export function startWebsiteResidents(
   const start = (): Residents => {
     let heardBytes = 0;
     const residents = startResidents({
-      ...parts,
+      ...deps,
       identities: Array.from({ length: limits.website.residents }, () =>
-        mintVillageResident(parts.random.bytes(32)),
+        mintVillageResident(deps.random.bytes(32)),
       ),
       guides: [],
       plaza: withListener(plaza, (bytes) => {

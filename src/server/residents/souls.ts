@@ -14,7 +14,7 @@ import { errorReason, lockFile, replaceFile } from "../base/file-system.ts";
 import { defaultResidents } from "../options/option-table.ts";
 import type { Options } from "../options/options.ts";
 import { formatSouls, parseSouls, readSoulsFile } from "../store/records.ts";
-import { type Store, tables } from "../store/store.ts";
+import { compareAndSwap, type Store, tables } from "../store/store.ts";
 
 export interface SoulsDeps {
   readonly store: Store;
@@ -129,10 +129,8 @@ export async function openVillageSouls(store: Store, village: number) {
   return {
     /** Undefined if there is no entry. */
     souls: parsed && (parsed.ok ? parsed.value : []),
-    write(souls: readonly Identity[]) {
-      const value = utf8(formatSouls(souls));
-      return stored ? table.replace(key, stored, value) : table.create(key, value);
-    },
+    write: (souls: readonly Identity[]) =>
+      compareAndSwap(table, key, stored, utf8(formatSouls(souls))),
   };
 }
 

@@ -164,7 +164,7 @@ export function createTroupe(deps: TroupeDeps): Troupe {
 }
 
 /** Forwards the actor's latest wave, stamp or tease, which has only been sent to its target. */
-export async function tellWitnesses(
+async function tellWitnesses(
   { name, runtime }: Entertainer,
   target: string,
   witnesses: readonly string[],
@@ -180,14 +180,7 @@ export async function tellWitnesses(
   await Promise.all(others.map((witness) => runtime.mesh.client.sendEvent(witness, latest)));
 }
 
-export interface Welcomer {
-  /** From now on, this resident notices arrivals. */
-  add(resident: Entertainer): void;
-  /** Whether a visitor is in its first minute. The daily life leaves it out until then. */
-  isWelcoming(name: string): boolean;
-  /** Cancels the welcomes that are under way. */
-  stop(): void;
-}
+export type Welcomer = ReturnType<typeof createWelcome>;
 
 type WelcomeAction = "tease" | "postcard" | "wave" | "banter";
 type WelcomeKind = "welcome" | "welcomeBack";
@@ -209,7 +202,7 @@ const scripts: Readonly<Record<WelcomeKind, readonly (readonly [ms: number, Welc
     [50_000, "banter"],
   ],
 };
-export const welcomeMs = 60_000;
+const welcomeMs = 60_000;
 /** An older hey_there or wave was fetched from a neighbour's memory, and is no arrival. */
 const maxAgeMs = 10_000;
 /** For all visitors together. Every postcard travels to all naras, so a crowd does not get one each. */
@@ -227,7 +220,7 @@ const maxVisitors = 1000;
  * that returns is not teased. A nara in a hidden page never leaves, so it announces its user's return
  * with a wave.
  */
-export function createWelcome(troupe: Troupe): Welcomer {
+export function createWelcome(troupe: Troupe) {
   const { clock } = troupe;
   const arrivalsMs = new BoundedMap<string, number>(maxVisitors);
   const timers = new Set<Cancel>();
@@ -260,7 +253,8 @@ export function createWelcome(troupe: Troupe): Welcomer {
   };
 
   return {
-    add({ runtime: { ledger } }) {
+    /** From now on, this resident notices arrivals. */
+    add({ runtime: { ledger } }: Entertainer) {
       ledger.onAdd(({ event }) => {
         const { kind, emitter: name, tsNs } = event;
         const isUserBack = event.kind === "social" && event.payload.reason === "wave-on-return";
@@ -279,10 +273,12 @@ export function createWelcome(troupe: Troupe): Welcomer {
         welcome(name, isNewcomer ? "welcome" : "welcomeBack");
       });
     },
-    isWelcoming(name) {
+    /** Whether a visitor is in its first minute. The daily life leaves it out until then. */
+    isWelcoming(name: string): boolean {
       const arrivalMs = arrivalsMs.get(name);
       return arrivalMs !== undefined && msOf(clock.nowNs()) - arrivalMs < welcomeMs;
     },
+    /** Cancels the welcomes that are under way. */
     stop() {
       for (const cancel of timers) cancel();
     },

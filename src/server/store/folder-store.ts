@@ -23,7 +23,7 @@ import {
 } from "../base/file-system.ts";
 import { limits } from "../base/limits.ts";
 import { createLocalStore, createMemoryStore, type TableMedium } from "./local-store.ts";
-import type { Store } from "./store.ts";
+import { decodeJson, type Store } from "./store.ts";
 
 type FolderDeps = Pick<ServerContext, "clock" | "log">;
 export type ServeCommand = (connection: Socket, store: Store) => void;
@@ -112,18 +112,19 @@ const readGreeting = (connection: Socket): Promise<string | undefined> =>
     connection.setTimeout(limits.connection.deadlineMs, () => resolve(undefined));
   }).finally(() => connection.setTimeout(0));
 
-export interface FolderStoreParts {
+export interface FolderStoreDeps {
   /** The caller makes sure that no other process uses it. */
   readonly folder: string;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-const FileHead = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.object({ key: v.string(), writtenMs: v.number(), bytes: v.number(), sha256: v.string() }),
-);
+const FileHead = v.object({
+  key: v.string(),
+  writtenMs: v.number(),
+  bytes: v.number(),
+  sha256: v.string(),
+});
 /** Also matches unfinished files. Files with other names are left alone. */
 const ownFileName = /^[0-9a-f]{64}/;
 const maxHeadBytes = 4096;
@@ -133,7 +134,7 @@ const filesPerTurn = 100;
 const logFailureEveryMs = 60_000;
 
 /** Returns at once. Each table reads its keys in the background, and its operations wait for that. */
-export function createFolderStore({ folder, clock, log }: FolderStoreParts): Store {
+export function createFolderStore({ folder, clock, log }: FolderStoreDeps): Store {
   let quietUntilMs = Number.NEGATIVE_INFINITY;
 
   function logFailure(text: string): void {
@@ -226,12 +227,8 @@ function readHead(file: string): v.InferOutput<typeof FileHead> | undefined {
 
 function splitFile(content: Buffer) {
   const headBytes = content.indexOf("\n") + 1;
-  const head = v.safeParse(FileHead, content.toString("utf8", 0, headBytes));
-  return {
-    head: head.success ? head.output : undefined,
-    headBytes,
-    rest: content.subarray(headBytes),
-  };
+  const head = decodeJson(FileHead, content.subarray(0, headBytes));
+  return { head, headBytes, rest: content.subarray(headBytes) };
 }
 
 const sha256 = (data: Uint8Array): string => createHash("sha256").update(data).digest("hex");

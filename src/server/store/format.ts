@@ -59,17 +59,23 @@ export function validateFormat(format: StoredFormat, subject = "the data"): stri
   return `${subject} was written by a newer version of nara-tab: it has format ${format}, and this version supports up to ${currentFormat}. Update nara-tab`;
 }
 
+/** Refuses data that this version cannot use. */
+export async function readUsableFormat(store: Pick<Store, "table">): Promise<Outcome<number>> {
+  const format = await readFormat(store);
+  if (!format.ok) return format;
+  const error = validateFormat(format.value);
+  return error === undefined ? accept(Number(format.value)) : refuse(error);
+}
+
 /**
  * Migrates older data, and refuses data that this version cannot use. Call it before any other table is opened.
  *
  * @param soulsFile that of `--souls`
  */
 export async function upgradeFormat(store: Store, soulsFile?: string): Promise<Outcome<void>> {
-  const format = await readFormat(store);
+  const format = await readUsableFormat(store);
   if (!format.ok) return format;
-  const error = validateFormat(format.value);
-  if (error !== undefined) return refuse(error);
-  for (let version = Number(format.value); version < currentFormat; version += 1) {
+  for (let version = format.value; version < currentFormat; version += 1) {
     try {
       await migrations[version]?.(store, soulsFile);
     } catch (error) {

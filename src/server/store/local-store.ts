@@ -2,6 +2,8 @@
  * A store that only this process uses. It decides about order, room and expiry, and has the keys and
  * their times in memory. The values are in a `TableMedium`: memory or a folder.
  */
+
+import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
 import { createKeyQueues } from "./key-queues.ts";
@@ -67,7 +69,7 @@ function openTable(
   let isClosed = false;
   let cancelSweep: Cancel = () => {};
 
-  const nowMs = (): number => Number(clock.nowNs() / 1_000_000n);
+  const nowMs = (): number => msOf(clock.nowNs());
   const has = (key: string, atMs = nowMs()): boolean =>
     atMs < (times.get(key) ?? Number.NEGATIVE_INFINITY) + keptMs;
 

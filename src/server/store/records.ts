@@ -5,6 +5,7 @@
 import { readFileSync } from "node:fs";
 import * as v from "valibot";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { type Identity, identityNamed } from "../../nara/identity/identity.ts";
 import { parseSoul } from "../../nara/identity/soul.ts";
@@ -43,26 +44,22 @@ export interface KnownNara extends EmbeddedNara {
   readonly isKeyProven: boolean;
 }
 
-const storedLooks = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.object({
-    name: v.string(),
-    id: v.string(),
-    publicKey: v.string(),
-    aura: v.object({ primary: v.string(), secondary: v.string() }),
-    personality: v.object({
-      agreeableness: v.number(),
-      sociability: v.number(),
-      chill: v.number(),
-    }),
-    flair: v.string(),
-    trend: v.string(),
-    trendEmoji: v.string(),
-    buzz: v.number(),
-    isKeyProven: v.optional(v.boolean(), false),
+const storedLooks = v.object({
+  name: v.string(),
+  id: v.string(),
+  publicKey: v.string(),
+  aura: v.object({ primary: v.string(), secondary: v.string() }),
+  personality: v.object({
+    agreeableness: v.number(),
+    sociability: v.number(),
+    chill: v.number(),
   }),
-);
+  flair: v.string(),
+  trend: v.string(),
+  trendEmoji: v.string(),
+  buzz: v.number(),
+  isKeyProven: v.optional(v.boolean(), false),
+});
 
 /** Reads the stored looks of a nara, also while no server runs. */
 export async function readLooks(store: Store, name: string): Promise<KnownNara | undefined> {
@@ -74,8 +71,8 @@ export async function readLooks(store: Store, name: string): Promise<KnownNara |
 
 /** A nara that is only known from its stored looks is asleep. */
 export function parseLooks(stored: string): KnownNara | undefined {
-  const looks = v.safeParse(storedLooks, stored);
-  return looks.success ? { ...looks.output, isOnline: false, lastAction: null } : undefined;
+  const looks = parseJsonAs(storedLooks, stored);
+  return looks && { ...looks, isOnline: false, lastAction: null };
 }
 
 /** An entry of the table `souls`, whose key is a village. A souls file has the same syntax. */

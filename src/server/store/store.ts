@@ -101,3 +101,12 @@ export const decodeJson = <Value>(
   schema: v.GenericSchema<unknown, Value>,
   bytes: Uint8Array | undefined,
 ): Value | undefined => bytes && parseJsonAs(schema, fromUtf8(bytes));
+
+/** Writes an entry only if it still has the value that was read. `previous` is undefined if it was absent. */
+export const compareAndSwap = (
+  table: Table,
+  key: string,
+  previous: Uint8Array | undefined,
+  value: Uint8Array,
+): Promise<WriteResult> =>
+  previous ? table.replace(key, previous, value) : table.create(key, value);

@@ -28,7 +28,7 @@ import { limits } from "../base/limits.ts";
 import type { Source } from "../entry/sources.ts";
 import { inPieces, type WebRoutes } from "./web-routes.ts";
 
-export interface CardsParts {
+export interface CardsDeps {
   readonly clock: Pick<Clock, "monotonicMs">;
   findNara(name: string): Promise<EmbeddedNara | undefined>;
 }
@@ -45,7 +45,7 @@ type Files = Readonly<Record<"png" | "svg", Uint8Array<ArrayBuffer>>>;
 /** A picture is drawn again after this time. Drawing takes 50 ms. */
 const freshMs = 60_000;
 
-export function createCards({ clock, findNara }: CardsParts): WebRoutes {
+export function createCards({ clock, findNara }: CardsDeps): WebRoutes {
   /** By name. All unknown naras share the picture with the name "". */
   const pictures = new LRUCache<string, CachedPicture>({ max: limits.server.pictures });
   const oneAtATime = pLimit(1);

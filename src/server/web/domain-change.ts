@@ -8,7 +8,7 @@ import {
   domainChangePath,
   formatDomainChange,
 } from "../../shared/server-contract.ts";
-import { isInRanges, isPublic, loopbackRanges } from "../base/network-address.ts";
+import { hostOfUrl, isInRanges, isPublic, loopbackRanges } from "../base/network-address.ts";
 import type { Options } from "../options/options.ts";
 import type { WebRoutes } from "./web-routes.ts";
 
@@ -57,8 +57,8 @@ function isAlias(url: string, current: string): boolean {
   );
 }
 
-function scopeOf({ hostname }: URL): "loopback" | "private" | "public" {
-  const host = hostname.replace(/^\[(.*)\]$/, "$1");
+function scopeOf(url: URL): "loopback" | "private" | "public" {
+  const host = hostOfUrl(url);
   if (/(^|\.)localhost$/.test(host) || isInRanges(host, loopbackRanges)) return "loopback";
   return (isIP(host) === 0 ? !privateName.test(host) : isPublic(host)) ? "public" : "private";
 }

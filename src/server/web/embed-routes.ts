@@ -13,7 +13,7 @@ import { type Connection, eventStream } from "../entry/connection.ts";
 import { type Store, type Table, tables } from "../store/store.ts";
 import type { WebRoutes } from "./web-routes.ts";
 
-export interface EmbedNewsParts {
+export interface EmbedDeps {
   readonly clock: Pick<Clock, "after" | "nowNs">;
   findNara(name: string): Promise<EmbeddedNara | undefined>;
 }
@@ -26,7 +26,7 @@ const lookUpEveryMs = 1000;
  * events (docs/explanation/embedding.md). The data is a `EmbeddedNara`, or null while no resident has met it.
  * Before each comes an event `time`, with the Unix milliseconds of the server.
  */
-export function createEmbedNews({ clock, findNara }: EmbedNewsParts): WebRoutes {
+export function createEmbedNews({ clock, findNara }: EmbedDeps): WebRoutes {
   const watchers = new Map<string, Set<Connection>>();
   const eventAbout = async (name: string): Promise<string> =>
     `data: ${JSON.stringify((await findNara(name)) ?? null)}\n\n`;
@@ -69,22 +69,12 @@ export function createEmbedNews({ clock, findNara }: EmbedNewsParts): WebRoutes 
 }
 
 /** Each `key` is the public key of a nara, in Base64. No promise rejects. */
-export interface PatCounter {
-  /** Counts a pat, unless the source has patted this nara or too many others today. */
-  add(key: string, network: string): Promise<void>;
-  /** The number of pats since the last call for this key. */
-  take(key: string): Promise<number>;
-}
+export type PatCounter = ReturnType<typeof openPatCounter>;
 
-export interface PatCounterParts {
+export interface PatCounterDeps {
   readonly clock: Pick<Clock, "nowNs">;
   readonly random: Pick<Random, "bytes">;
   readonly store: Store;
-}
-
-export interface PatRouteParts {
-  readonly pats: PatCounter;
-  findNara(name: string): Promise<EmbeddedNara | undefined>;
 }
 
 /**
@@ -100,7 +90,7 @@ export interface PatRouteParts {
  * | `patters` | `secret DAY` | random bytes for the hashes of this day (UTC) |
  * | `patters` | the hash of a source | a hash for each nara that it has patted on that day |
  */
-export function openPatCounter({ clock, random, store }: PatCounterParts): PatCounter {
+export function openPatCounter({ clock, random, store }: PatCounterDeps) {
   const counts = store.table(tables.pats);
   const patters = store.table(tables.patters);
   const countOf = async (key: string): Promise<number> => Number(await textAt(counts, key)) || 0;
@@ -112,7 +102,8 @@ export function openPatCounter({ clock, random, store }: PatCounterParts): PatCo
     return patters.get(key);
   };
 
-  const add: PatCounter["add"] = async (key, network) => {
+  /** Counts a pat, unless the source has patted this nara or too many others today. */
+  const add = async (key: string, network: string): Promise<void> => {
     const secret = await secretOfToday();
     if (secret === undefined) return;
     const [source, pat] = [hashOf(secret, network), hashOf(secret, `${network} ${key}`)];
@@ -122,7 +113,8 @@ export function openPatCounter({ clock, random, store }: PatCounterParts): PatCo
     await counts.put(key, utf8(String((await countOf(key)) + 1)));
   };
 
-  const take: PatCounter["take"] = async (key) => {
+  /** The number of pats since the last call for this key. */
+  const take = async (key: string): Promise<number> => {
     const count = await countOf(key);
     return count > 0 && (await counts.delete(key)) ? count : 0;
   };
@@ -130,12 +122,12 @@ export function openPatCounter({ clock, random, store }: PatCounterParts): PatCo
   /** Each change reads before it writes, so one runs at a time. */
   const inTurn = pLimit(1);
   return {
-    add: (key, network) => inTurn(() => add(key, network)),
-    take: (key) => inTurn(() => take(key)),
+    add: (key: string, network: string) => inTurn(() => add(key, network)),
+    take: (key: string) => inTurn(() => take(key)),
   };
 }
 
-export function createPatRoute({ pats, findNara }: PatRouteParts): WebRoutes {
+export function createPatRoute({ findNara }: EmbedDeps, pats: PatCounter): WebRoutes {
   // The frame has no origin, so it can read the status only if all origins can.
   const headers = { "access-control-allow-origin": "*" };
   const routes: WebRoutes = new Hono();

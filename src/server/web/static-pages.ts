@@ -181,7 +181,7 @@ const none = "'none'";
  * @param indexHtml the build writes one script into it and into the village (src/ui/app/guard-files.ts)
  * @param embedOn origins of websites that may show the frames; an empty list means all
  */
-export function pageHeaders(
+function pageHeaders(
   indexHtml: string,
   embedOn: readonly string[],
 ): Readonly<Record<PageKind, MiddlewareHandler>> {

@@ -27,7 +27,7 @@ export interface WebApis {
   stop(): void;
 }
 
-export interface WebApisParts {
+export interface WebApisDeps {
   readonly sources: Sources;
   readonly rules: RequestRules;
   readonly host: string;
@@ -40,8 +40,8 @@ export interface WebApisParts {
 const highestPort = 65_535;
 
 /** Starts all servers or none. A refusal says which option to change. */
-export async function startWebApis(parts: WebApisParts): Promise<Outcome<WebApis>> {
-  const { sources, rules, host, port, apis } = parts;
+export async function startWebApis(deps: WebApisDeps): Promise<Outcome<WebApis>> {
+  const { sources, rules, host, port, apis } = deps;
   if (port + apis.length - 1 > highestPort)
     return refuse(`--api ${port} leaves no ports for ${apis.length} residents: choose a lower one`);
   const servers: Server[] = [];

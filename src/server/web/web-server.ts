@@ -38,7 +38,7 @@ import { createEmbedNews, createPatRoute, type PatCounter } from "./embed-routes
 import { errorPage, isForEmbeds } from "./static-pages.ts";
 import type { WebRoutes } from "./web-routes.ts";
 
-export interface WebServerParts extends ServerContext {
+export interface WebServerDeps extends ServerContext {
   readonly sources: Sources;
   readonly rules: RequestRules;
   readonly store: Store;
@@ -70,9 +70,9 @@ function villageAt(request: IncomingMessage): VillageId | undefined {
 }
 
 /** The server does not listen yet. */
-export function createWebServer(parts: WebServerParts): Server {
-  const { sources, rules, tls } = parts;
-  const routes = createRoutes(parts);
+export function createWebServer(deps: WebServerDeps): Server {
+  const { sources, rules, tls } = deps;
+  const routes = createRoutes(deps);
   const calls = new WeakMap<object, HttpCall>();
   const listener = getRequestListener(
     (request, { incoming }) => routes.fetch(request, calls.get(incoming)),
@@ -83,7 +83,7 @@ export function createWebServer(parts: WebServerParts): Server {
     sources,
     tls,
     maxBodyBytes: maxWrappedSoulBytes,
-    upgrade: createUpgrade(parts),
+    upgrade: createUpgrade(deps),
     refusalOf: (request) => refusalOf(rules, request),
     answer(call) {
       const { request, response } = call;
@@ -105,13 +105,13 @@ function refusalOf(rules: RequestRules, request: IncomingMessage): RequestRefusa
   return rules.refusalOfPageRequest(isForEmbeds(path) ? withoutOrigin : request.headers);
 }
 
-function createRoutes(parts: WebServerParts): WebRoutes {
-  const { metricsText, troubles, log } = parts;
+function createRoutes(deps: WebServerDeps): WebRoutes {
+  const { metricsText, troubles, log } = deps;
   // Pages take the time and the policy for strangers from `/healthz`, so no cache may keep these answers.
   const fresh = { "cache-control": "no-store" };
   const routes: WebRoutes = new Hono();
   routes.all("/healthz", ({ text }) =>
-    text("ok\n", 200, { ...fresh, [strangerPolicyHeader]: parts.strangers }),
+    text("ok\n", 200, { ...fresh, [strangerPolicyHeader]: deps.strangers }),
   );
   routes.all("/readyz", ({ text }) => {
     const lines = troubles();
@@ -125,21 +125,21 @@ function createRoutes(parts: WebServerParts): WebRoutes {
     const type = "text/plain; version=0.0.4; charset=utf-8";
     return body(await metricsText(), 200, { "content-type": type });
   });
-  routes.get(`/${operatorPath}`, ({ json }) => json(parts.operator, 200, fresh));
-  routes.route("/", createEmbedNews(parts));
-  routes.route("/", createPatRoute(parts));
-  routes.route("/", createRendezvous(parts));
-  routes.route("/", createDomainChangeRoutes(parts.domainChange));
-  routes.route("/", createRecoveryRoutes(parts.store));
-  routes.route("/", createCards(parts));
-  routes.route("/", parts.pages);
+  routes.get(`/${operatorPath}`, ({ json }) => json(deps.operator, 200, fresh));
+  routes.route("/", createEmbedNews(deps));
+  routes.route("/", createPatRoute(deps, deps.pats));
+  routes.route("/", createRendezvous(deps));
+  routes.route("/", createDomainChangeRoutes(deps.domainChange));
+  routes.route("/", createRecoveryRoutes(deps.store));
+  routes.route("/", createCards(deps));
+  routes.route("/", deps.pages);
   return routes.onError((error, { req }) => {
     log({ level: "error", service: "web", text: `${req.path}: ${error.stack}` });
     return errorPage(500, "The server has an internal error.\n");
   });
 }
 
-function createUpgrade({ rules, admitTunnel, admitToPlaza, warn }: WebServerParts) {
+function createUpgrade({ rules, admitTunnel, admitToPlaza, warn }: WebServerDeps) {
   // The second name is the one that clients of MQTT 3.1 request.
   const plazaSockets = webSocketServer(limits.connection.bodyBytes, "mqtt", "mqttv3.1");
   const tunnelSockets = webSocketServer(maxFrameBytes, tunnelProtocol);
