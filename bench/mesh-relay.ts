@@ -31,9 +31,10 @@ const sourceLimits = { ...limits.source, requests: unlimitedRate, readingMs: unl
 
 const maxAddedP50Ms = 0.5;
 const maxAddedP99Ms = 3;
-const minThroughputShare = 0.6;
+const minThroughputShare = 0.65;
 const maxTunnelKb = 25;
-const maxBufferedMb = 1;
+/** The relay buffers an answer whole, but only once. */
+const maxBufferedMb = 5;
 /** Requests are spread over these naras. */
 const naraCount = 20;
 

@@ -4,13 +4,28 @@
  */
 
 import { createListeners } from "../../nara/base/listeners.ts";
-import type { Guide, MeshHandler, MeshTransport } from "../../nara/base/mesh-transport.ts";
+import type {
+  Guide,
+  MeshFailure,
+  MeshHandler,
+  MeshHeaders,
+  MeshRequest,
+  MeshResponse,
+  MeshTransport,
+} from "../../nara/base/mesh-transport.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { accept, refuse } from "../../nara/base/outcome.ts";
+import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
 import type { ServerApi } from "../../nara/base/server-api.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { createServing } from "../../nara/mesh/serving.ts";
+import {
+  type CancelReason,
+  fromFieldText,
+  type HeadFields,
+  type RequestHead,
+  toFieldText,
+} from "../../tunnel/frames.ts";
 import {
   answerChallenge,
   displacedReason,
@@ -25,12 +40,6 @@ import {
   type Welcome,
 } from "../../tunnel/handshake.ts";
 import {
-  toCallResponse,
-  toMeshRequest,
-  toMeshResult,
-  toRequestHead,
-} from "../../tunnel/mesh-messages.ts";
-import {
   directoryTarget,
   isMailNotification,
   keptChauPath,
@@ -39,7 +48,14 @@ import {
   readDirectory,
   relayAuthority,
 } from "../../tunnel/relay-requests.ts";
-import { type Call, createTunnel, type Tunnel, tunnelLimits } from "../../tunnel/tunnel.ts";
+import {
+  type Call,
+  type CallResponse,
+  type CallResult,
+  createTunnel,
+  type Tunnel,
+  tunnelLimits,
+} from "../../tunnel/tunnel.ts";
 import { createTunnelApi } from "./tunnel-api.ts";
 
 const firstRetryMs = 1_000;
@@ -306,3 +322,54 @@ export function limitRunning(handler: MeshHandler): MeshHandler {
     }
   };
 }
+
+// The conversions between a `MeshTransport` and the calls of a relay. Residents use them without a tunnel.
+
+export const toRequestHead = (request: MeshRequest, baseUrl: string): RequestHead => ({
+  method: request.method,
+  authority: baseUrl.replace(/^http:\/\//, ""),
+  target: request.target,
+  fields: toFields(request.headers),
+});
+
+export const toMeshRequest = (
+  { method, target, fields }: RequestHead,
+  body: Uint8Array,
+): MeshRequest => ({
+  method,
+  target,
+  headers: toHeaders(fields),
+  body,
+});
+
+export const toCallResponse = ({ status, headers, body }: MeshResponse): CallResponse => ({
+  head: { status, fields: toFields(headers) },
+  body,
+});
+
+export function toMeshResult(result: CallResult): Outcome<MeshResponse, MeshFailure> {
+  if (!result.ok) return refuse(toMeshFailure(result.refusal));
+  const { head, body } = result.value;
+  return accept({ status: head.status, headers: toHeaders(head.fields), body });
+}
+
+function toMeshFailure(reason: CancelReason): MeshFailure {
+  switch (reason) {
+    case "deadline":
+      return { type: "timeout", why: "no answer in time" };
+    case "too large":
+      return { type: "too_large", why: "the answer is too large" };
+    case "forbidden":
+      return { type: "unreachable", why: "the relay does not allow this address" };
+    case "busy":
+      return { type: "unreachable", why: "too many open requests" };
+    default:
+      return { type: "unreachable", why: "the connection broke" };
+  }
+}
+
+const toFields = (headers: MeshHeaders): HeadFields =>
+  [...headers].map(([name, value]) => [name, toFieldText(value)]);
+
+const toHeaders = (fields: HeadFields): MeshHeaders =>
+  new Map(fields.map(([name, value]) => [name, fromFieldText(value)]));

@@ -24,8 +24,8 @@ import { limits } from "../base/limits.ts";
 import { type Authority, parseAuthority } from "../base/network-address.ts";
 import type { Source, Sources } from "../entry/sources.ts";
 import type { NaraKey } from "../plaza/kept-chaus.ts";
-import type { Announcements } from "./announcements.ts";
 import { fieldsFromRaw, forwardedFields } from "./calls.ts";
+import type { Announcements } from "./directory.ts";
 import {
   type EgressHint,
   type EgressList,

@@ -28,8 +28,7 @@ import {
   portSlots,
   prefixSlots,
 } from "./addresses.ts";
-import { watchAnnouncements } from "./announcements.ts";
-import { directoryFor } from "./directory.ts";
+import { directoryFor, watchAnnouncements } from "./directory.ts";
 import { createEgress } from "./egress.ts";
 import { createEgressHint, type EgressList, openInternetOf } from "./egress-policy.ts";
 import { createIngress } from "./ingress.ts";

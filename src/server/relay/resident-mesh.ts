@@ -5,18 +5,18 @@
  */
 
 import pLimit from "p-limit";
+import {
+  toCallResponse,
+  toMeshRequest,
+  toMeshResult,
+  toRequestHead,
+} from "../../adapters/mesh/tunnel-client.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { MeshSend, MeshTransport } from "../../nara/base/mesh-transport.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { withDeadline } from "../../nara/mesh/ask.ts";
 import { createServing } from "../../nara/mesh/serving.ts";
-import {
-  toCallResponse,
-  toMeshRequest,
-  toMeshResult,
-  toRequestHead,
-} from "../../tunnel/mesh-messages.ts";
 import type { Call } from "../../tunnel/tunnel.ts";
 import { limits } from "../base/limits.ts";
 import type { MemoryHold, Source } from "../entry/sources.ts";

@@ -7,6 +7,9 @@
 /** The worker of the page, for the nara of this browser. */
 export const ownWorker = "nara";
 
+/** The BroadcastChannel on which a worker asks all pages to check for an update. */
+export const updateChannel = "nara: check for update";
+
 const guestPrefix = "guest in ";
 
 export const guestWorker = (village: string): string => guestPrefix + village;

@@ -15,6 +15,7 @@ import { unknownHost } from "../../nara/identity/host.ts";
 import { createNara, type Nara } from "../../nara/nara.ts";
 import { createNaraWebApi } from "../../nara/nara-web-api.ts";
 import { hasServer, plazaOfStaticPage } from "../base/own-server.ts";
+import { updateChannel } from "../base/worker-names.ts";
 import { createValuesInMemory } from "../storage/database.ts";
 import type { HostStorage } from "../storage/storage.ts";
 import { createBrowserMachine } from "./browser-machine.ts";
@@ -85,6 +86,7 @@ export async function createNaraMaker(
       connection.mesh.onChange(() => {
         if (connection.mesh.isDisplaced()) nara.runtime.reconnectPlazaNow();
         if (connection.mesh.isErased()) onErased?.();
+        if (connection.mesh.needsUpdate()) requestUpdateCheck();
       });
       const setPublicWebApi = (isPublic: boolean): void =>
         nara.setWebApi(isPublic ? createNaraWebApi : undefined);
@@ -208,4 +210,11 @@ export async function fetchPlazaOfConfig(url: URL, load = fetch): Promise<Outcom
   } catch (error) {
     return refuse(`${url} could not be read: ${errorMessage(error)}`);
   }
+}
+
+/** Only pages can reach the registration of the service worker. */
+function requestUpdateCheck(): void {
+  const channel = new BroadcastChannel(updateChannel);
+  channel.postMessage(undefined);
+  channel.close();
 }

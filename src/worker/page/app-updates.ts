@@ -3,6 +3,7 @@
  * for a new build. A new service worker activates by itself, and every page then reloads.
  */
 import { keepTrying } from "../../shared/keep-trying.ts";
+import { updateChannel } from "../base/worker-names.ts";
 
 /** Pages of one build send these messages to the service worker of the next, so only add to them. */
 export type ToServiceWorker =
@@ -70,6 +71,7 @@ export async function followUpdates(deps: UpdateDeps): Promise<void> {
   };
   checkForUpdate();
   addEventListener("online", checkForUpdate);
+  new BroadcastChannel(updateChannel).onmessage = checkForUpdate;
   // Installed apps are often only resumed, and browsers do not check for updates then.
   document.addEventListener("visibilitychange", () => {
     if (document.visibilityState === "visible") checkForUpdate();
