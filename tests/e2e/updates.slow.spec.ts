@@ -36,6 +36,22 @@ test("a page follows a rollback, but only after the hold-down time", async ({
   expect(await naraNameOn(page)).toBe(name);
 });
 
+test("a visible page updates when its nara meets another version of the tunnel", async ({
+  page,
+  gateway,
+  present,
+  next,
+}) => {
+  const name = await visit(page, gateway.url);
+  await appIsStored(page);
+  const reloaded = page.waitForEvent("load");
+  gateway.forwardTo(next.url);
+  gateway.changeTunnelVersion();
+  await present.stop();
+  await reloaded;
+  expect(await naraNameOn(page)).toBe(name);
+});
+
 test("a link with a secret is used only by the new build", async ({ page, gateway, next }) => {
   await visit(page, gateway.url);
   await appIsStored(page);

@@ -258,6 +258,7 @@ export function createSources(deps: SourcesDeps) {
     for (const [socket, { address }] of clients) if (refusesBlocked(address)) socket.destroy();
   });
 
+  const startStopwatch = createStopwatch();
   /** Only one piece is read at a time. Its time ends with the next piece, or when all its listeners have run. */
   let piece: { readonly source: Source; readonly elapsedMs: () => number } | undefined;
   const endPiece = (): void => {
@@ -334,13 +335,19 @@ export function createSources(deps: SourcesDeps) {
 const ignore = (): void => {};
 
 /** The clock also runs while other programs have the processor, and processor time includes other threads. */
-function startStopwatch(): () => number {
-  const [beganMs, usage] = [performance.now(), process.cpuUsage()];
+function createStopwatch() {
+  let sample = { atMs: performance.now(), usage: process.cpuUsage() };
   return () => {
-    const elapsedMs = performance.now() - beganMs;
-    if (elapsedMs < shortPieceMs) return elapsedMs;
-    const { user, system } = process.cpuUsage(usage);
-    return Math.min(elapsedMs, (user + system) / 1000);
+    const beganMs = performance.now();
+    // Short pieces share a sample, because the system call would take a large part of a small request.
+    if (beganMs - sample.atMs > shortPieceMs) sample = { atMs: beganMs, usage: process.cpuUsage() };
+    const { usage } = sample;
+    return (): number => {
+      const elapsedMs = performance.now() - beganMs;
+      if (elapsedMs < shortPieceMs) return elapsedMs;
+      const { user, system } = process.cpuUsage(usage);
+      return Math.min(elapsedMs, (user + system) / 1000);
+    };
   };
 }
 

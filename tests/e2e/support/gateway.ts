@@ -23,6 +23,8 @@ export interface Gateway {
   spoil(paths: RegExp, fault: Fault, times?: number): void;
   repair(): void;
   forwardTo(serverUrl: string): void;
+  /** New tunnels get a challenge with a version that no page speaks. */
+  changeTunnelVersion(): void;
   stop(): void;
 }
 
@@ -31,6 +33,7 @@ export async function startGateway(serverUrl: string): Promise<Gateway> {
   let { port } = new URL(serverUrl);
   let rule: { paths: RegExp; fault: Fault; times: number } | undefined;
   let spoiled = 0;
+  let hasOtherTunnelVersion = false;
   const gateway = createServer((asked, answer) => {
     const { url: path = "", method, headers } = asked;
     if (rule?.paths.test(path) && rule.times-- > 0) {
@@ -46,6 +49,10 @@ export async function startGateway(serverUrl: string): Promise<Gateway> {
     const server = connect(Number(port), host);
     const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
     server.write(`GET ${url} HTTP/1.1\r\n${lines.join("")}\r\n`);
+    server.on("data", (bytes: Buffer) => {
+      const at = hasOtherTunnelVersion ? bytes.indexOf('"versions":[') : -1;
+      if (at >= 0) bytes.write('"versions":[0', at);
+    });
     pipeline(browser, server, browser, () => {});
   });
   await once(gateway.listen(0, "127.0.0.1"), "listening");
@@ -60,6 +67,9 @@ export async function startGateway(serverUrl: string): Promise<Gateway> {
     },
     forwardTo: (url) => {
       port = new URL(url).port;
+    },
+    changeTunnelVersion: () => {
+      hasOtherTunnelVersion = true;
     },
     stop: () => gateway.close().closeAllConnections(),
   };
