@@ -1,5 +1,5 @@
 /** Whether and how this page can be installed as an app, in the browser that shows it. */
-import { type Accessor, createEffect, createSignal, onCleanup } from "solid-js";
+import { createEffect, createSignal, onCleanup } from "solid-js";
 
 /**
  * | | |
@@ -10,18 +10,14 @@ import { type Accessor, createEffect, createSignal, onCleanup } from "solid-js";
  */
 export type WayToInstall = "button" | "ios" | "no";
 
-export interface Installer {
-  readonly way: Accessor<WayToInstall>;
-  /** Asks the browser to install the page. The browser then asks the person. */
-  install(): Promise<void>;
-}
+export type Installer = ReturnType<typeof createInstaller>;
 
 /** Chromium sends this event soon after the page has loaded. The page must keep it. */
 interface InstallPrompt extends Event {
   prompt(): Promise<unknown>;
 }
 
-export const createInstaller = (page: Window): Installer => {
+export const createInstaller = (page: Window) => {
   const [prompt, setPrompt] = createSignal<InstallPrompt>();
   const [isInstalled, setInstalled] = createSignal(isStandalone(page));
   const events = new AbortController();
@@ -40,12 +36,13 @@ export const createInstaller = (page: Window): Installer => {
     });
   });
   return {
-    way() {
+    way(): WayToInstall {
       if (isInstalled()) return "no";
       if (prompt() !== undefined) return "button";
       return isIos(page) ? "ios" : "no";
     },
-    async install() {
+    /** Asks the browser to install the page. The browser then asks the person. */
+    async install(): Promise<void> {
       await prompt()?.prompt();
       // A prompt works only once.
       setPrompt(undefined);

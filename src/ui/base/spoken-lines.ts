@@ -124,23 +124,20 @@ export const withJoke = (
 ): string =>
   (action === "tease" && keyedJokes(jokes).find(([key]) => key === detail)?.[1]) || detail;
 
-export interface RecentLines {
-  has(line: string): boolean;
-  /** Chooses a line that was not said recently, and records it. Undefined if all of them were. */
-  take(lines: readonly string[]): string | undefined;
-}
+export type RecentLines = ReturnType<typeof createRecentLines>;
 
 const repeatAfterMs = 30 * 60_000;
 
 /** Remembers what was said on the hill, so that no line repeats within half an hour. */
-export function createRecentLines(nowMs: () => number): RecentLines {
+export function createRecentLines(nowMs: () => number) {
   const saidAtMs = new Map<string, number>();
   const isRecent = (atMs: number | undefined): boolean =>
     atMs !== undefined && nowMs() - atMs < repeatAfterMs;
   const has = (line: string): boolean => isRecent(saidAtMs.get(line));
   return {
     has,
-    take(lines) {
+    /** Chooses a line that was not said recently, and records it. Undefined if all of them were. */
+    take(lines: readonly string[]): string | undefined {
       for (const [line, atMs] of saidAtMs) if (!isRecent(atMs)) saidAtMs.delete(line);
       const unused = lines.filter((line) => !has(line));
       // The clock varies the choice between visits.

@@ -6,14 +6,10 @@
 /** `first` is what a person sees first. It is built before the rest, and also during a pause. */
 export type StartPriority = "first" | "rest";
 
-export interface StartQueue {
-  /** Runs the task after the earlier ones of its priority. Once the page is complete, it runs immediately. */
-  add(priority: StartPriority, task: () => void): void;
-  setPaused(isPaused: boolean): void;
-}
+export type StartQueue = ReturnType<typeof createStartQueue>;
 
 /** @param later calls its argument in a new task of the event loop. */
-export const createStartQueue = (later: (run: () => void) => void): StartQueue => {
+export const createStartQueue = (later: (run: () => void) => void) => {
   const waiting: Record<StartPriority, (() => void)[]> = { first: [], rest: [] };
   let isPaused = false;
   let isScheduled = false;
@@ -35,7 +31,8 @@ export const createStartQueue = (later: (run: () => void) => void): StartQueue =
   };
 
   return {
-    add(priority, task) {
+    /** Runs the task after the earlier ones of its priority. Once the page is complete, it runs immediately. */
+    add(priority: StartPriority, task: () => void): void {
       if (isComplete) {
         task();
         return;
@@ -43,7 +40,7 @@ export const createStartQueue = (later: (run: () => void) => void): StartQueue =
       waiting[priority].push(task);
       schedule();
     },
-    setPaused(isPausedNow) {
+    setPaused(isPausedNow: boolean): void {
       isPaused = isPausedNow;
       schedule();
     },

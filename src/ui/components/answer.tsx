@@ -3,31 +3,13 @@ import { createEffect, createSignal, Show } from "solid-js";
 import type { Outcome } from "../../nara/base/outcome.ts";
 import { NamesIn } from "./nara-name.tsx";
 
-export interface CommandAnswer {
-  readonly busy: () => boolean;
-  readonly text: () => string;
-  readonly refused: () => boolean;
-  /** Is busy and shows `busyText` until the answer arrives. Shows the answer if it is a refusal. */
-  waitFor<Result>(answer: Promise<Outcome<Result>>, busyText?: string): Promise<Outcome<Result>>;
-  /**
-   * Sends the command of a button, and shows what `textOf` says about the result. Does nothing while the
-   * answer to an earlier command is missing: the button is not disabled meanwhile, because a disabled
-   * button loses the focus.
-   *
-   * @returns undefined without a result
-   */
-  send<Result>(
-    ask: () => Promise<Outcome<Result>>,
-    textOf: (result: Result) => string,
-  ): Promise<Result | undefined>;
-  show(text: string): void;
-}
+export type CommandAnswer = ReturnType<typeof createAnswer>;
 
-export const createAnswer = (): CommandAnswer => {
+export const createAnswer = () => {
   const [busy, setBusy] = createSignal(false);
   const [text, setText] = createSignal("");
   const [refused, setRefused] = createSignal(false);
-  const waitFor: CommandAnswer["waitFor"] = async (answer, busyText = "") => {
+  const waitFor = async <Result,>(answer: Promise<Outcome<Result>>, busyText = "") => {
     setBusy(true);
     setText(busyText);
     setRefused(false);
@@ -45,8 +27,16 @@ export const createAnswer = (): CommandAnswer => {
     busy,
     text,
     refused,
+    /** Is busy and shows `busyText` until the answer arrives. Shows the answer if it is a refusal. */
     waitFor,
-    async send(ask, textOf) {
+    /**
+     * Sends the command of a button, and shows what `textOf` says about the result. Does nothing while the
+     * answer to an earlier command is missing: the button is not disabled meanwhile, because a disabled
+     * button loses the focus.
+     *
+     * @returns undefined without a result
+     */
+    async send<Result>(ask: () => Promise<Outcome<Result>>, textOf: (result: Result) => string) {
       if (busy()) return undefined;
       const result = await waitFor(ask());
       if (!result.ok) return undefined;

@@ -115,17 +115,13 @@ export const Village = (props: { readonly name: string; readonly isCount: boolea
   );
 };
 
-export interface KeptGuest {
-  /** Opens the reader's own page. Call it during a click, because browsers allow it only then. */
-  keep(): Promise<void>;
-}
-
 /**
  * A reader can keep the guest. It then moves to the reader's own page, as to another device. That page opens
  * in a window of its own, so the website cannot cover it, and asks before it accepts the nara. The guest stays
  * here until then, because the reader may close that window. The residents of the server meet it as soon as it
  * lives there. Then this website gets a new guest. Otherwise everybody could see when the nara of that page
  * reads the website.
+ *
  * Call it in a component. If the reader wanted to keep the guest, it waits until the guest has moved, and then
  * replaces it. It does not wait while nobody sees the frame.
  */
@@ -133,7 +129,7 @@ function createKeptGuest(
   page: Pick<PageContext, "client" | "flags" | "catalogue">,
   answer: CommandAnswer,
   isRunning: () => boolean,
-): KeptGuest {
+) {
   const { client, flags, catalogue } = page;
   const texts = catalogue.village;
   let stopNews: Cancel | undefined;
@@ -161,7 +157,8 @@ function createKeptGuest(
   });
 
   return {
-    async keep() {
+    /** Opens the reader's own page. Call it during a click, because browsers allow it only then. */
+    async keep(): Promise<void> {
       const code = newLinkCode();
       window.open(linkWithSecret("keep", code), "_blank", "noopener");
       flags.set("guest-kept", true);

@@ -56,7 +56,7 @@ export const Hero = (props: {
 };
 
 /** A nara is born asleep, and its name wakes it. */
-const newbornMoods: Partial<Record<ReturnType<BirthSteps["step"]>, Mood>> = {
+const newbornMoods: Partial<Record<BirthStep, Mood>> = {
   stirring: "asleep",
   condensing: "asleep",
   named: "startled",
@@ -124,7 +124,7 @@ export interface BirthSteps {
 }
 
 /**
- * The steps of the birth animation. The nara already runs while the animation plays.
+ * Advances the birth animation step by step. The nara already runs while the animation plays.
  *
  * @param isShown false on later visits, and for people who want no animation.
  * @param isCovered while a sheet covers the home page, the animation waits.

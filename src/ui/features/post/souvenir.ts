@@ -27,6 +27,8 @@ import { usePage } from "../../base/page-context.ts";
 import { gameWith, handOf } from "../game/game-result.ts";
 import { answeredCardId, firstCharacter } from "./journey.ts";
 
+export type { Souvenir };
+
 type Mark = Souvenir["marks"][number];
 
 /** The album also has the souvenirs from before a rename. */
@@ -202,8 +204,6 @@ const looksOf = ({ name, id, aura, personality }: NaraLooks): Souvenir["nara"] =
   const { agreeableness, sociability, chill } = personality;
   return { name, id, aura: copyOf(aura), personality: { agreeableness, sociability, chill } };
 };
-
-export type { Souvenir };
 
 /** The souvenirs, newest first. They are reloaded when another tab or device changes them. */
 export function useAlbum() {

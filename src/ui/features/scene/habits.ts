@@ -61,21 +61,17 @@ const ways: Readonly<Record<Habit, { readonly mood: Mood; readonly frames: Keyfr
 // between scenes. Nobody else learns about them, and they change neither buzz nor chattiness.
 
 /** From −1 for hurt to 1 for delighted. */
-export interface Spirits {
-  /** @param by how much better it feels; less than 0 for worse */
-  change(by: number, nowMs: number): void;
-  at(nowMs: number): number;
-}
 
 /** In this time, the spirits go half of the way back to 0. */
 const halfLifeMs = 15_000;
 
-export const createSpirits = (): Spirits => {
+export const createSpirits = () => {
   let level = 0;
   let sinceMs = 0;
   const at = (nowMs: number): number => level * 0.5 ** (Math.max(0, nowMs - sinceMs) / halfLifeMs);
   return {
-    change(by, nowMs) {
+    /** @param by how much better it feels; less than 0 for worse */
+    change(by: number, nowMs: number): void {
       level = clamp(at(nowMs) + by, -1, 1);
       sinceMs = nowMs;
     },

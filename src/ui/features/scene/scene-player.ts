@@ -2,7 +2,7 @@
  * Plays the news of my nara, one scene after the other, and keeps the list of those who stand on the stage.
  * The first screen and villages use it (docs/explanation/living-scene.md).
  */
-import { type Accessor, createEffect, createMemo, createSignal, onCleanup } from "solid-js";
+import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
 import type { NeighbourView } from "../../../nara/view/view.ts";
 import { type Activity, listActivities } from "../../base/activity.ts";
 import { shownOnline } from "../../base/connection-status.ts";
@@ -24,12 +24,12 @@ import {
   withNaras,
   withNarasFirst,
 } from "./scenes.ts";
-import { createStage, type Stage, type StageParts } from "./stage.ts";
+import { createStage, type Stage, type StageOptions } from "./stage.ts";
 import "./things.css";
 
-export interface ScenePlayerParts {
+export interface ScenePlayerOptions {
   /** Called before each scene. */
-  stage(): Omit<StageParts, "creatures" | "isReducedMotion">;
+  stage(): Omit<StageOptions, "creatures" | "isReducedMotion">;
   /** How many neighbours fit on the stage. */
   places(): number;
   /** Number of places, from place 0, to which acting naras move. Default 0. */
@@ -59,35 +59,27 @@ export interface ScenePlayerParts {
   };
 }
 
-export interface ScenePlayer {
-  /** Sorted by place, because browsers restart the animations of an element that moves in the DOM. */
-  readonly cast: Accessor<readonly PlacedNara[]>;
-  neighbour(name: string): NeighbourView | undefined;
-  /** Whether this neighbour takes part in the scene that is being played. */
-  isActing(name: string): boolean;
-}
-
 /** It stops when its owner is removed. */
-export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
+export const createScenePlayer = (options: ScenePlayerOptions) => {
   const { absence, client, creatures, names, recentLines, reducedMotion } = usePage();
   const { spoken } = useTexts("scene");
   const jokes = useTexts("jokes");
   const jokeOf = (detail: string): string => withJoke(jokes, { action: "tease", detail });
   const { view } = client;
-  const { places, idleAnimation, shownPartOf = (news) => news } = parts;
+  const { places, idleAnimation, shownPartOf = (news) => news } = options;
   const me = view.me.name;
   const queue = createSceneQueue({
     myName: me,
     recentLines,
     maxCrowd: places,
-    isPerson: parts.isPerson,
+    isPerson: options.isPerson,
     isFriend: (name) => friends().includes(name),
     visitStartMs: () => absence[0]()?.returnedAtMs ?? client.nowMs() - performance.now(),
   });
   const [readNews, readTrends] = [createNewsReader(), createTrendReader()];
   const isBlocked = (name: string): boolean => isBlockedName(view, name);
-  const regulars = createMemo(() => parts.regulars().filter(({ name }) => !isBlocked(name)));
-  const friends = createMemo(() => parts.friends?.().filter((name) => !isBlocked(name)) ?? []);
+  const regulars = createMemo(() => options.regulars().filter(({ name }) => !isBlocked(name)));
+  const friends = createMemo(() => options.friends?.().filter((name) => !isBlocked(name)) ?? []);
   const [cast, setCast] = createSignal<readonly PlacedNara[]>([]);
   const [acting, setActing] = createSignal<readonly string[]>([]);
   /** Undefined between scenes. */
@@ -112,7 +104,8 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
       .filter((one) => !present.has(one.name) && isOnline(one))
       .map(({ name }) => name)
       .filter(
-        (name) => parts.isPaused?.() || !(parts.waitsForOwnScene(name) && queue.hasNewsOf(name)),
+        (name) =>
+          options.isPaused?.() || !(options.waitsForOwnScene(name) && queue.hasNewsOf(name)),
       )
       .slice(0, Math.max(0, places() - present.size));
     if (here.length < cast().length) castBefore = cast();
@@ -132,21 +125,21 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
       end();
       continueQueue();
     }, lastsMs);
-    stage = createStage({ ...parts.stage(), creatures, isReducedMotion: reducedMotion });
+    stage = createStage({ ...options.stage(), creatures, isReducedMotion: reducedMotion });
     return stage;
   };
 
   const start = (crowd: readonly News[], lastsMs: number): void => {
     const hasGreeted = (name: string): boolean => neighbour(name)?.greetedMe === true;
     const near = crowd.filter((news) => !isFarAway(news, cast(), places(), hasGreeted));
-    const kept = cast().flatMap(({ name }) => (name === parts.keptName?.() ? name : []));
+    const kept = cast().flatMap(({ name }) => (name === options.keptName?.() ? name : []));
     const naras = near.flatMap(narasIn).filter((name) => name !== me && neighbour(name));
     // Friends make room only for those that act.
-    const staying = friends().slice(0, places() - (parts.actingPlaces ?? 0));
+    const staying = friends().slice(0, places() - (options.actingPlaces ?? 0));
     const all = withNaras(cast(), [...staying, ...kept, ...naras, ...friends()], places());
-    setCast(withNarasFirst(all, naras, parts.actingPlaces ?? 0));
+    setCast(withNarasFirst(all, naras, options.actingPlaces ?? 0));
     // This comes first, because the new sentence may change the size of the stage.
-    parts.onScene(crowd);
+    options.onScene(crowd);
     const personalityOf = (name: string) => (name === me ? view.me : neighbour(name))?.personality;
     const opened = openStage(lastsMs);
     setActing(naras);
@@ -168,7 +161,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
       if (stage !== undefined) end();
       return;
     }
-    if (parts.isPaused?.()) {
+    if (options.isPaused?.()) {
       end();
       updateCast();
       return;
@@ -208,7 +201,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     // Regulars also come and go without news.
     regulars();
     friends();
-    parts.isPaused?.();
+    options.isPaused?.();
     // Inside an effect, neighbours that come to the stage would not be drawn before the scene begins.
     queueMicrotask(continueQueue);
   });
@@ -219,9 +212,11 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
   });
 
   return {
+    /** Sorted by place, because browsers restart the animations of an element that moves in the DOM. */
     cast: () => [...cast()].sort((one, other) => one.place - other.place),
     neighbour,
-    isActing: (name) => acting().includes(name),
+    /** Whether this neighbour takes part in the scene that is being played. */
+    isActing: (name: string) => acting().includes(name),
   };
 };
 

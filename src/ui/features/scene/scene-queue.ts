@@ -5,16 +5,6 @@
 import type { RecentLines } from "../../base/spoken-lines.ts";
 import { isAddressedTo, type News, narasIn, onePerActor, sceneOf } from "./scenes.ts";
 
-export interface SceneQueue {
-  add(news: News): void;
-  /** The news to play now; several pieces if a crowd does the same. It may interrupt the current scene. */
-  next(nowMs: number): readonly News[] | undefined;
-  /** When `next` should be called. Undefined if nothing waits. */
-  nextAtMs(): number | undefined;
-  /** Whether this nara takes part in news that waits. */
-  hasNewsOf(name: string): boolean;
-}
-
 export interface SceneQueueDeps {
   readonly myName: string;
   readonly recentLines: RecentLines;
@@ -51,7 +41,7 @@ interface QueuedNews {
   readonly origin: Origin;
 }
 
-export function createSceneQueue(deps: SceneQueueDeps): SceneQueue {
+export function createSceneQueue(deps: SceneQueueDeps) {
   const { myName, recentLines } = deps;
   let waiting: readonly QueuedNews[] = [];
   /** The goodbyes that were played. News from before them may still arrive. */
@@ -103,13 +93,14 @@ export function createSceneQueue(deps: SceneQueueDeps): SceneQueue {
       : news;
 
   return {
-    add(news) {
+    add(news: News): void {
       waiting = [...waiting, { news, origin: originOf(news, deps) }];
       if (waiting.length <= maxWaiting) return;
       const oldestAmbient = waiting.findIndex(({ origin }) => origin === "ambient");
       waiting = waiting.toSpliced(Math.max(0, oldestAmbient), 1);
     },
-    next(nowMs) {
+    /** The news to play now; several pieces if a crowd does the same. It may interrupt the current scene. */
+    next(nowMs: number): readonly News[] | undefined {
       waiting = waiting.filter((entry) => isPlayable(entry, nowMs));
       const entry = first();
       if (entry === undefined || nowMs < startsAtMs(entry)) return undefined;
@@ -132,11 +123,13 @@ export function createSceneQueue(deps: SceneQueueDeps): SceneQueue {
       ambientAtMs = nextAmbientMs(origin, nowMs, current.endMs);
       return played.map(withoutRepeatedJoke);
     },
-    nextAtMs() {
+    /** When `next` should be called. Undefined if nothing waits. */
+    nextAtMs(): number | undefined {
       const entry = first();
       return entry && startsAtMs(entry);
     },
-    hasNewsOf: (name) => waiting.some(({ news }) => narasIn(news).includes(name)),
+    /** Whether this nara takes part in news that waits. */
+    hasNewsOf: (name: string) => waiting.some(({ news }) => narasIn(news).includes(name)),
   };
 }
 

@@ -69,7 +69,7 @@ export interface Stage {
   setLight(near: Point, isLit: boolean): void;
 }
 
-export interface StageParts {
+export interface StageOptions {
   /** The whole scene. It must be positioned. */
   readonly area: HTMLElement;
   /** Contains the things of a scene. */
@@ -96,7 +96,7 @@ export const createStage = ({
   isReducedMotion,
   body,
   neverCovered,
-}: StageParts): Stage => {
+}: StageOptions): Stage => {
   const scaled = (pixels: number): number => pixels * Math.min(1, area.clientHeight / fullHeight);
   const animations: Animation[] = [];
   const timers: number[] = [];

@@ -9,19 +9,6 @@ import { hasWords } from "../../../nara/codec/written-text.ts";
 import type { MemoryPage, MemoryQuery, TimelineEntry } from "../../../nara/view/view.ts";
 import { keyedJokes } from "../../base/spoken-lines.ts";
 
-export interface MemorySearch {
-  /** Number of events that match the filter; undefined until the first answer. */
-  readonly total: () => number | undefined;
-  /** Undefined if it is not loaded yet. */
-  at(index: number): TimelineEntry | undefined;
-  /** Number of events loaded so far, from the newest on. */
-  readonly loaded: () => number;
-  /** Why loading failed. The next call of `loadTo` tries again. */
-  readonly trouble: () => string | undefined;
-  /** Loads all events down to this index. */
-  loadTo(index: number): void;
-}
-
 export type MemoryFilter = Pick<MemoryQuery, "kinds" | "name" | "words">;
 
 /** The most events that a host sends in one answer (src/nara/view/recall.ts). */
@@ -30,7 +17,7 @@ const pageLength = 500;
 export const createMemorySearch = (
   askForPage: (query: MemoryQuery) => Promise<Outcome<MemoryPage>>,
   filter: MemoryFilter,
-): MemorySearch => {
+) => {
   const entries: TimelineEntry[] = [];
   const [loaded, setLoaded] = createSignal(0);
   const [total, setTotal] = createSignal<number>();
@@ -60,11 +47,16 @@ export const createMemorySearch = (
   };
 
   return {
+    /** Number of events that match the filter; undefined until the first answer. */
     total,
+    /** Number of events loaded so far, from the newest on. */
     loaded,
+    /** Why loading failed. The next call of `loadTo` tries again. */
     trouble,
-    at: (index) => (index < loaded() ? entries[index] : undefined),
-    async loadTo(index) {
+    /** Undefined if it is not loaded yet. */
+    at: (index: number) => (index < loaded() ? entries[index] : undefined),
+    /** Loads all events down to this index. */
+    async loadTo(index: number): Promise<void> {
       lastWanted = Math.max(lastWanted, index);
       if (isLoading) return;
       isLoading = true;
