@@ -13,6 +13,7 @@ import type { Runtime } from "./runtime/runtime.ts";
 import type { NaraSettings } from "./runtime/settings.ts";
 import { coordinatesService } from "./services/coordinates.ts";
 import { gossipService } from "./services/gossip/gossip.ts";
+import { postcardsService } from "./services/postcards/postcards.ts";
 import { presenceService } from "./services/presence/presence.ts";
 import { listAcquaintances } from "./trust/acquaintances.ts";
 import type { WebApi } from "./web-api/web-api.ts";
@@ -53,7 +54,7 @@ export interface NaraRequests {
 
 export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
   const { ports, keyPair, runtime, services, settings, lookUpKey } = parts;
-  const { postcards } = services;
+  const postcards = runtime.apiOf(postcardsService);
   const gossip = runtime.apiOf(gossipService);
   const presence = runtime.apiOf(presenceService);
   const coordinates = runtime.apiOf(coordinatesService);

@@ -4,7 +4,6 @@ import type { MemoryProfile } from "./identity/host.ts";
 import type { Identity } from "./identity/identity.ts";
 import type { Service } from "./runtime/service.ts";
 import type { NaraSettings } from "./runtime/settings.ts";
-import { type Checkpoints, createCheckpoints } from "./services/checkpoints/checkpoints.ts";
 import { coordinatesService } from "./services/coordinates.ts";
 import { directService } from "./services/gossip/direct.ts";
 import { gossipService } from "./services/gossip/gossip.ts";
@@ -13,11 +12,9 @@ import { createRecovery, type Recovery } from "./services/history/history.ts";
 import { createPlazaExchange } from "./services/history/plaza-exchange.ts";
 import { oneDeviceService } from "./services/one-device.ts";
 import { createOwnClout, type OwnClout } from "./services/own-clout/own-clout.ts";
-import { createPostcards, type Postcards } from "./services/postcards/postcards.ts";
 import { type Presence, presenceService } from "./services/presence/presence.ts";
-import { listServices } from "./services/service-list.ts";
+import { listedServices } from "./services/service-list.ts";
 import { socialService } from "./services/social/social.ts";
-import { createStash, type Stash } from "./services/stash/stash.ts";
 import { trendsService } from "./services/trends.ts";
 import type { ViewFeed } from "./view/view-feed.ts";
 
@@ -34,9 +31,6 @@ export interface NaraServicesParts {
 
 export interface NaraServices {
   readonly guides: Guides;
-  readonly postcards: Postcards;
-  readonly checkpoints: Checkpoints;
-  readonly stash: Stash;
   readonly recovery: Recovery;
   readonly ownClout: OwnClout;
   /** To be called when all services are set up. */
@@ -46,9 +40,8 @@ export interface NaraServices {
 }
 
 export function createNaraServices(parts: NaraServicesParts): NaraServices {
-  const { identity, ports, keyPair, settings, feed, apiOf } = parts;
+  const { identity, settings, feed, apiOf } = parts;
   const memory = (): MemoryProfile => settings.memory;
-  const addBuzz = (by: number): void => presence.own.addBuzz(by);
   /** For services that do not declare their needs yet. */
   const presence: Pick<
     Presence,
@@ -76,26 +69,6 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
   };
 
   const guides = createGuides();
-  const postcards = createPostcards({
-    me: identity.name,
-    keyPair,
-    verify: ports.crypto.verify,
-    place: () => apiOf(coordinatesService).place(),
-    addBuzz,
-    sendAnswer: (writer, stamp) => apiOf(socialService).waveOrStamp(writer, `stamp ${stamp}`),
-  });
-  const checkpoints = createCheckpoints({
-    schedule: settings.checkpointSchedule,
-    neighbours: presence.neighbours,
-    booting: () => presence.own.booting(),
-    onChange: feed.checkpointsChanged,
-  });
-  const stash = createStash({
-    mayHaveNote: settings.mayHaveNote,
-    memory,
-    neighbours: presence,
-    onChange: feed.stashChanged,
-  });
   const plazaExchange = createPlazaExchange(identity.name);
   const recovery = createRecovery({
     neighbours: neighboursToCall,
@@ -114,8 +87,6 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
   return {
     connect() {
       const presence = apiOf(presenceService);
-      presence.contributeToStatus({ stash: stash.figures });
-      presence.retain(stash.keepsNoteOf);
       apiOf(gossipService).onCountsChange(feed.meshChanged);
       apiOf(socialService).onOwnerTeased(feed.neighbourChanged);
       presence.onUnanswered((name) => void recovery.askWhetherLeft(name));
@@ -126,9 +97,6 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
       presence.onNeighbourChange(() => ownClout.neighbourChanged());
     },
     guides,
-    postcards,
-    checkpoints,
-    stash,
     recovery,
     ownClout,
     // Presence is the last one, so that `stop` sends its chau before it waits for anything.
@@ -142,9 +110,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
       plazaExchange.service,
       ownClout.service,
       coordinatesService,
-      stash.service,
-      checkpoints.service,
-      ...listServices({ postcards }),
+      ...listedServices,
       ...parts.extraServices,
       presenceService,
     ],

@@ -1,12 +1,15 @@
 /** Connects the web API to the services of a running nara. */
 import type { WebApiFactory } from "./nara-requests.ts";
+import { postcardsService } from "./services/postcards/postcards.ts";
 import { presenceService } from "./services/presence/presence.ts";
+import { stashService } from "./services/stash/stash.ts";
 import { createWebApi, type WebApiParts } from "./web-api/web-api.ts";
 
 export const createNaraWebApi: WebApiFactory = (nara, otherwise) => {
-  const { ports, runtime, services, settings, workBudget } = nara;
+  const { ports, runtime, settings, workBudget } = nara;
   const { keyring, ledger, projections } = runtime;
-  const { postcards, stash } = services;
+  const postcards = runtime.apiOf(postcardsService);
+  const stash = runtime.apiOf(stashService);
   const presence = runtime.apiOf(presenceService);
   const parts: WebApiParts = {
     ...ports,

@@ -24,14 +24,14 @@ import { createRuntime, type Runtime } from "./runtime/runtime.ts";
 import type { Service } from "./runtime/service.ts";
 import { asMethods, joinTables } from "./runtime/service-api.ts";
 import { createSettings, type EarlierLife, type SettingsOptions } from "./runtime/settings.ts";
-import type { Checkpoints } from "./services/checkpoints/checkpoints.ts";
+import { type Checkpoints, checkpointsService } from "./services/checkpoints/checkpoints.ts";
 import { coordinatesService } from "./services/coordinates.ts";
 import { gossipService } from "./services/gossip/gossip.ts";
 import type { OwnClout } from "./services/own-clout/own-clout.ts";
 import { presenceService } from "./services/presence/presence.ts";
 import type { ServiceCommands } from "./services/service-list.ts";
 import { socialService } from "./services/social/social.ts";
-import type { Stash } from "./services/stash/stash.ts";
+import { type Stash, stashService } from "./services/stash/stash.ts";
 import type { MemoryOwner } from "./sync/dump.ts";
 import { meshView } from "./view/mesh-view.ts";
 import { createRecall, type Recall } from "./view/recall.ts";
@@ -137,8 +137,6 @@ export function createNara(parts: NaraParts): Nara {
         },
         texts(),
       ),
-    stash: services.stash.view,
-    checkpoints: services.checkpoints.view,
     clout: services.ownClout.view,
   }));
   const services = createNaraServices({
@@ -185,6 +183,7 @@ export function createNara(parts: NaraParts): Nara {
   });
   const { ledger, mesh } = runtime;
   const presence = runtime.apiOf(presenceService);
+  const stash = runtime.apiOf(stashService);
   presence.onOwnChange(feed.meChanged);
   presence.onNeighbourChange(feed.neighbourChanged);
   presence.onNeighbourForgotten(feed.neighbourGone);
@@ -254,7 +253,7 @@ export function createNara(parts: NaraParts): Nara {
       ledger.setCapacity(memory.maxEvents);
       trimInSteps(ledger, ports.clock);
       feed.memoryChanged();
-      feed.stashChanged();
+      feed.serviceChanged(stashService);
     },
     setTransport(choice) {
       transport.choose(choice);
@@ -265,7 +264,7 @@ export function createNara(parts: NaraParts): Nara {
       feed.meshChanged();
     },
     checkpoints: {
-      ask: () => refusalIfReadOnly() ?? services.checkpoints.ask(),
+      ask: () => refusalIfReadOnly() ?? runtime.apiOf(checkpointsService).ask(),
     },
     start() {
       stopAnswering = ports.mesh.serve(requests.handle);
@@ -285,9 +284,9 @@ export function createNara(parts: NaraParts): Nara {
       return { startTimeS, restarts, lastRestartS, totalUptimeS };
     },
     stash: {
-      write: async (text) => refusalIfReadOnly() ?? services.stash.write(text, "device"),
-      note: services.stash.note,
-      earlier: services.stash.earlier,
+      write: async (text) => refusalIfReadOnly() ?? stash.write(text, "device"),
+      note: stash.note,
+      earlier: stash.earlier,
     },
     get webApi() {
       return requests.webApi();

@@ -2,7 +2,6 @@
 import { expect, test } from "vitest";
 import { trustTiers } from "../../src/nara/base/tiers.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
-import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { createVault } from "../../src/nara/identity/seal.ts";
 import { createKeeper } from "../../src/nara/services/stash/keeper.ts";
 import {
@@ -14,7 +13,7 @@ import {
   stashStore,
 } from "../../src/nara/services/stash/messages.ts";
 import { notePlaintext } from "../../src/nara/services/stash/note.ts";
-import { createStash } from "../../src/nara/services/stash/stash.ts";
+import { stashService } from "../../src/nara/services/stash/stash.ts";
 import {
   createMockRuntime,
   type MockPeer,
@@ -28,13 +27,8 @@ const stashRefresh = createStashRefresh(() => true);
 
 function createScene() {
   const vault = createVault(new Uint8Array(32).fill(7), createSeededRandom(3));
-  const stash = createStash({
-    mayHaveNote: true,
-    memory: () => memoryProfile("short"),
-    neighbours: { neighbours: () => [], neighbour: () => undefined },
-    onChange: () => {},
-  });
-  const mock = createMockRuntime({ services: [stash.service], crypto, vault });
+  const mock = createMockRuntime({ services: [stashService], crypto, vault });
+  const stash = mock.runtime.apiOf(stashService);
   /** The payload of the latest answer. */
   const latestAnswer = async () => {
     await mock.clock.advance(0);
@@ -288,7 +282,7 @@ test("answers without a request are ignored", async () => {
   await mock.deliver(bob, stashResponse, { owner_id: mock.me.id, found: false, ...none });
   await mock.deliver(bob, stashResponse, { owner_id: "carol-id", found: true, ...none });
   expect(stash.note()).toBeUndefined();
-  expect(stash.view().confidants).toEqual([]);
+  expect(stash.views.stash().confidants).toEqual([]);
   expect(drops.of("not_for_me")).toBe(1);
 });
 

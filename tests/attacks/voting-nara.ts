@@ -76,7 +76,7 @@ export async function createVotingNara(
     },
     learnKeyOf,
     requestCheckpoint: checkpoints.ask,
-    countedVotes: () => checkpoints.view().ballot?.votes.length ?? 0,
+    countedVotes: () => checkpoints.views.checkpoints().ballot?.votes.length ?? 0,
     chain: (name) => chainOf(runtime, name),
     checkpoints: () => chainOf(runtime, alice.name),
     ownCheckpoint: () => runtime.ledger.targeting("checkpoint", alice.name).at(-1)!,

@@ -6,20 +6,18 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
-import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { createVault } from "../../src/nara/identity/seal.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { service } from "../../src/nara/runtime/service.ts";
 import {
-  createStashRefresh,
   stashRecovered,
   stashRequest,
   stashResponse,
   stashStore,
 } from "../../src/nara/services/stash/messages.ts";
 import { notePlaintext, readNote } from "../../src/nara/services/stash/note.ts";
-import { createStash } from "../../src/nara/services/stash/stash.ts";
+import { stashService } from "../../src/nara/services/stash/stash.ts";
 import { createMockRuntime, type MockPeer } from "../../src/nara/testing/mock-runtime.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
@@ -27,25 +25,16 @@ import { createNetwork, seedOf } from "../support/network.ts";
 const crypto = createNobleCrypto();
 const vaultOf = (seed: string) => createVault(seedOf(seed), createSeededRandom(1));
 
-const createTestStash = () =>
-  createStash({
-    mayHaveNote: true,
-    memory: () => memoryProfile("short"),
-    neighbours: { neighbours: () => [], neighbour: () => undefined },
-    onChange: () => {},
-  });
-
 /** The stash on the mock runtime, with a service that listens to its local messages. */
 function createScene() {
   const recovered: number[] = [];
   const vault = vaultOf("alice of the seed");
-  const stash = createTestStash();
   const listener = service("presence", [], (nara) => {
     nara.on(stashRecovered, ({ payload }) => void recovered.push(payload.count));
     return {};
   });
-  const mock = createMockRuntime({ services: [stash.service, listener], crypto, vault });
-  return { stash, mock, recovered, vault };
+  const mock = createMockRuntime({ services: [stashService, listener], crypto, vault });
+  return { stash: mock.runtime.apiOf(stashService), mock, recovered, vault };
 }
 
 const storePayloadOf = (owner: MockPeer, text = "sealed") => ({
@@ -132,13 +121,13 @@ describe("3. Service logic and implementation", () => {
   });
 
   test("declaring behaviours: an external protocol with payload and handler, and a local kind", () => {
-    const declared = createScene().stash.service.messages!;
+    const declared = stashService.messages!;
     const kinds = declared.flatMap(({ kind, answer }) => (answer ? [kind, answer.kind] : kind));
     expect(kinds).toEqual([
       ...["stash:store", "stash:ack", "stash:request", "stash:response"],
-      ...["stash:recovered", "stash-refresh"],
+      "stash:recovered",
     ]);
-    expect(createStashRefresh(() => true).plaza?.filter).toBe("nara/plaza/stash_refresh");
+    expect(createScene().mock.runtime.plazaFilters).toContain("nara/plaza/stash_refresh");
     expect(stashStore.emit.map(({ name }) => name)).toEqual(["sign", "transport: peer"]);
     expect(stashRecovered.emit.map(({ name }) => name)).toEqual(["notify"]);
   });
@@ -191,7 +180,6 @@ describe("4. Local message passing", () => {
 
   test("other services listen to it, and the stash does not know them", async () => {
     const vault = vaultOf("alice of the seed");
-    const stash = createTestStash();
     const heard: string[] = [];
     const listeners = ["presence", "anything"].map((name) =>
       service(name, [], (nara) => {
@@ -199,7 +187,7 @@ describe("4. Local message passing", () => {
         return {};
       }),
     );
-    const mock = createMockRuntime({ services: [stash.service, ...listeners], crypto, vault });
+    const mock = createMockRuntime({ services: [stashService, ...listeners], crypto, vault });
     const sealed = vault.seal(notePlaintext({ text: "mine", savedAtMs: 9 }, mock.me.id));
     await mock.deliver(mock.peer("bob"), stashResponse, responsePayload(mock.me, sealed));
     expect(heard).toEqual(["presence", "anything"]);

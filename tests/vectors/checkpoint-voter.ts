@@ -15,13 +15,14 @@ import { service } from "../../src/nara/runtime/service.ts";
 import { createSettings } from "../../src/nara/runtime/settings.ts";
 import {
   type Checkpoints,
-  createCheckpoints,
+  checkpointsService,
 } from "../../src/nara/services/checkpoints/checkpoints.ts";
 import {
   type Attestation,
   type Figures,
   toFigures,
 } from "../../src/nara/services/checkpoints/messages.ts";
+import { presenceService } from "../../src/nara/services/presence/presence.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
 import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
@@ -65,12 +66,7 @@ export async function createVoter(parts: {
   const broker = createInMemoryPlaza({ clock });
   const strangers = Array.from({ length: 6 }, (_, index) => `somebody-${index}`);
   const neighbours = [...knows.map(({ name }) => name), ...strangers].map(onlineNeighbour);
-  const checkpoints = createCheckpoints({
-    schedule: "daily",
-    neighbours: () => neighbours,
-    booting: () => parts.booting === true,
-    onChange: () => {},
-  });
+  const presence = { neighbours: () => neighbours, own: { booting: () => parts.booting === true } };
   const runtime = createRuntime({
     vault: createVault(new Uint8Array(32), createSeededRandom(1)),
     ports: {
@@ -86,7 +82,8 @@ export async function createVoter(parts: {
     identity: mockIdentity(who),
     settings: createSettings({}, { isNewborn: false }, noMesh),
     capacity: 1000,
-    services: [checkpoints.service, createListeningService()],
+    stubs: new Map([[presenceService, presence]]),
+    services: [checkpointsService, createListeningService()],
   });
   clock.beforeNext(() => runtime.settled());
   for (const { name, id, publicKey } of knows) runtime.keyring.pin(name, id, publicKey);
@@ -110,7 +107,7 @@ export async function createVoter(parts: {
   return {
     runtime,
     clock,
-    checkpoints,
+    checkpoints: runtime.apiOf(checkpointsService),
     addCheckpoint(subject, { observation }) {
       const { payload } = newSyncEvent("checkpoint", startNs, {});
       const as_of_time = startNs / 1_000_000_000n - rememberedAgoS;

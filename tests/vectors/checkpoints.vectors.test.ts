@@ -234,7 +234,7 @@ async function checkVote({ wire, timesSent, counted }: CheckpointVoteVector): Pr
     said.subject_id === subject().id &&
     personOf(said.attester_id)?.name === said.attester;
   const expected = counted > 0 && isOurs ? 1 : 0;
-  expect(voter.checkpoints.view().ballot?.votes).toHaveLength(expected);
+  expect(voter.checkpoints.views.checkpoints().ballot?.votes).toHaveLength(expected);
 }
 
 function checkConsensus(vector: ConsensusVector): void {

@@ -11,7 +11,6 @@ import { accept, type Outcome, refuse } from "../../src/nara/base/outcome.ts";
 import { parseRfc3339 } from "../../src/nara/codec/go-time.ts";
 import { decodeGo } from "../../src/nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
-import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { createVault, seal, symmetricKey, unseal } from "../../src/nara/identity/seal.ts";
 import { type ServiceContext, service } from "../../src/nara/runtime/service.ts";
 import { createKeeper, createNoteReturns } from "../../src/nara/services/stash/keeper.ts";
@@ -31,7 +30,7 @@ import {
   whyNotFound,
 } from "../../src/nara/services/stash/note-plan.ts";
 import { createOwnNote, type OwnNote } from "../../src/nara/services/stash/own-note.ts";
-import { createStash } from "../../src/nara/services/stash/stash.ts";
+import { stashService } from "../../src/nara/services/stash/stash.ts";
 import {
   createMockRuntime,
   type MockRuntime,
@@ -208,14 +207,8 @@ async function answerAgain(
 ): Promise<void> {
   const seed = seeds.get(confidant.id) ?? new Uint8Array(32);
   const [first] = heard;
-  const stash = createStash({
-    mayHaveNote: true,
-    memory: () => memoryProfile("short"),
-    neighbours: { neighbours: () => [], neighbour: () => undefined },
-    onChange: () => {},
-  });
   const mock = createMockRuntime({
-    services: [stash.service],
+    services: [stashService],
     crypto,
     me: confidant,
     keyPair: crypto.keyPair(seed),

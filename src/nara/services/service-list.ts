@@ -6,12 +6,14 @@
 import type { CommandsOf, ViewsOf } from "../runtime/service-api.ts";
 import { abuseReportsService } from "./abuse-reports.ts";
 import { acquaintancesService } from "./acquaintances.ts";
+import { checkpointsService } from "./checkpoints/checkpoints.ts";
 import { dreamsService } from "./dreams/dreams.ts";
 import { friendsService } from "./friends/friends.ts";
 import { notificationsService } from "./notifications.ts";
-import type { Postcards } from "./postcards/postcards.ts";
+import { postcardsService } from "./postcards/postcards.ts";
 import { rockPaperScissorsService } from "./rock-paper-scissors.ts";
 import { socialService } from "./social/social.ts";
+import { stashService } from "./stash/stash.ts";
 import { albumService } from "./user-data/album.ts";
 import { backupService } from "./user-data/backup.ts";
 import { plantService } from "./user-data/plant.ts";
@@ -20,24 +22,25 @@ import { recoveryKeysService } from "./user-data/recovery-keys.ts";
 import { syncService } from "./user-data/sync.ts";
 
 /** @param connected services that need other services. nara-services.ts creates them */
-export const listServices = (connected: { postcards: Postcards }) =>
-  [
-    syncService,
-    preferencesService,
-    recoveryKeysService,
-    socialService,
-    connected.postcards.service,
-    friendsService,
-    dreamsService,
-    albumService,
-    plantService,
-    acquaintancesService,
-    backupService,
-    abuseReportsService,
-    notificationsService,
-    rockPaperScissorsService,
-  ] as const;
+export const listedServices = [
+  stashService,
+  checkpointsService,
+  syncService,
+  preferencesService,
+  recoveryKeysService,
+  socialService,
+  postcardsService,
+  friendsService,
+  dreamsService,
+  albumService,
+  plantService,
+  acquaintancesService,
+  backupService,
+  abuseReportsService,
+  notificationsService,
+  rockPaperScissorsService,
+] as const;
 
-type ListedService = ReturnType<typeof listServices>[number];
+type ListedService = (typeof listedServices)[number];
 export type ServiceViews = ViewsOf<ListedService>;
 export type ServiceCommands = CommandsOf<ListedService>;

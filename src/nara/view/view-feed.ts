@@ -22,7 +22,7 @@ import type { MeView, NeighbourView, PlazaView, TimelineEntry } from "./view.ts"
 import { isPersonal, type NaraView, type NaraViewDelta, viewParts } from "./view-parts.ts";
 
 /** Parts of the view for which `nara.ts` provides a function that reads them. */
-const providedParts = ["mesh", "stash", "checkpoints", "clout", "memory"] as const;
+const providedParts = ["mesh", "clout", "memory"] as const;
 type ProvidedPart = (typeof providedParts)[number];
 
 /** `meshChanged()` and so on: this part of the view has changed and must be sent. */
@@ -109,7 +109,8 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
     const waitMs = Math.max(0, (pausedUntilMs.get(source) ?? 0) - clock.monotonicMs());
     clock.after(waitMs, () => {
       scheduled.delete(source);
-      const pauseMs = typeof source === "string" ? partPauseMs : servicePauseMs;
+      const pauseMs =
+        typeof source === "string" ? partPauseMs : (source.viewIntervalMs ?? servicePauseMs);
       pausedUntilMs.set(source, clock.monotonicMs() + pauseMs);
       notify(read());
     });

@@ -5,7 +5,6 @@
  */
 import type { ServiceViews } from "../services/service-list.ts";
 import type {
-  CheckpointsView,
   DropCount,
   MemoryView,
   MeshView,
@@ -13,7 +12,6 @@ import type {
   NeighbourView,
   OwnCloutView,
   PlazaView,
-  StashView,
   TimelineEntry,
 } from "./view.ts";
 
@@ -30,8 +28,6 @@ export const viewParts = {
   timeline: newestLines(),
   plaza: whole<PlazaView>(),
   mesh: whole<MeshView>(),
-  stash: whole<StashView>(),
-  checkpoints: whole<CheckpointsView>(),
   /** The clout that this nara gives itself; null while it is unknown. */
   clout: whole<OwnCloutView | null>(),
   /** One for each reason. */

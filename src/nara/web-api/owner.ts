@@ -104,7 +104,7 @@ export function stashAnswers(
 
   const confidants = (): string =>
     listOf(
-      stash.view().confidants.map((name) => {
+      stash.views.stash().confidants.map((name) => {
         const { status, life } = parts.neighbour(name) ?? {};
         return mapOf({
           id: goString(status?.id ?? ""),
@@ -119,7 +119,7 @@ export function stashAnswers(
   return {
     status(): MeshResponse {
       const note = stash.note();
-      const { wanted, keeping } = stash.view();
+      const { wanted, keeping } = stash.views.stash();
       return jsonText(
         mapOf({
           has_stash: String(note !== undefined),

@@ -24,7 +24,7 @@ import type { Keyring } from "../trust/keyring.ts";
 import type { Barrio } from "../view/view.ts";
 
 /** The part of the stash that the owner can use over HTTP. */
-export type StashOfWebApi = Pick<Stash, "note" | "view" | "write">;
+export type StashOfWebApi = Pick<Stash, "note" | "views" | "write">;
 
 /** Only `startJourney` and `stash` can change the nara. */
 export interface WebApiParts {

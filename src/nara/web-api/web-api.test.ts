@@ -150,7 +150,7 @@ test("the owner reads and writes the stash", async () => {
     more: {
       stash: {
         note: () => note,
-        view: () => view,
+        views: { stash: () => view },
         async write(text) {
           written.push(text);
           return text === "null" ? refuse("nobody is here") : accept(undefined);

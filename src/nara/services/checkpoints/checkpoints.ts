@@ -10,35 +10,18 @@
  */
 import type { DropReason } from "../../base/drops.ts";
 import { nsPerS } from "../../base/nanoseconds.ts";
-import { accept, type Outcome } from "../../base/outcome.ts";
 import { isTrustedTier, trustTiers } from "../../base/tiers.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { latestCheckpointOf, provenOnly } from "../../ledger/queries.ts";
 import { provenOnlineMs } from "../../life/fold.ts";
-import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
-import { forward, type Service, service } from "../../runtime/service.ts";
-import type { CheckpointSchedule } from "../../runtime/settings.ts";
+import { isOnline } from "../../neighbours/neighbour.ts";
+import { type ApiOf, builtInService } from "../../runtime/service.ts";
+import { presenceService } from "../presence/presence.ts";
 import { type AnswerView, answerView, type CheckpointsView } from "./checkpoints-view.ts";
 import { type Figures, type Proposal, proposal, vote, voteWindowS } from "./messages.ts";
 import { createProposer } from "./proposer.ts";
 import { voteOn } from "./voting.ts";
 import { minCheckpointIntervalS } from "./waiting-times.ts";
-
-export interface CheckpointsParts {
-  readonly schedule: CheckpointSchedule;
-  neighbours(): readonly Neighbour[];
-  /** This nara started less than two minutes ago. */
-  booting(): boolean;
-  /** The view has changed. */
-  onChange(): void;
-}
-
-export interface Checkpoints {
-  readonly service: Service;
-  /** Proposes a checkpoint about this nara now, because the owner asks for it. A refusal is a sentence for people. */
-  ask(): Outcome<void>;
-  view(): CheckpointsView;
-}
 
 /** Longest wait before a vote, so that not all naras vote at the same time (§5). */
 const voteJitterMs = 3000;
@@ -50,8 +33,14 @@ export const votesPerMinuteOfGroup = 60;
 /** Own votes that the page shows. */
 const maxAnswers = 20;
 
-export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
-  const checkpoints = service("checkpoints", [proposal, vote], (nara) => {
+export type Checkpoints = ApiOf<typeof checkpointsService>;
+
+export const checkpointsService = builtInService({
+  name: "checkpoints",
+  needs: { presence: presenceService },
+  messages: [proposal, vote],
+  viewIntervalMs: 500,
+  setup(nara, { presence }) {
     const { clock, keyring, me } = nara;
     const isWithinRate = createRateLimit(clock, trustTiers.length);
     let answers: readonly AnswerView[] = [];
@@ -71,17 +60,18 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
 
     const whyOutOfDate = () => {
       if (!nara.plazaIsOpen()) return "notConnected";
-      if (parts.booting()) return "justStarted";
+      if (presence.own.booting()) return "justStarted";
       return nara.listening.hadGapWithin(provenOnlineMs) ? "wasDisconnected" : undefined;
     };
 
     const proposer = createProposer(nara, {
-      ...parts,
+      schedule: nara.settings.checkpointSchedule,
+      onChange: nara.viewChanged,
       figuresOf,
       latestCheckpointOf: latestOf,
       isTrusted,
       onlineNames: () =>
-        parts
+        presence
           .neighbours()
           .filter(isOnline)
           .map(({ name }) => name),
@@ -121,20 +111,18 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
         const isLate = clock.nowNs() / nsPerS - proposed.as_of_time > voteWindowS;
         if (isLate || !nara.emit(vote, myVote).ok) return;
         answers = [answerView(myVote), ...answers].slice(0, maxAnswers);
-        parts.onChange();
+        nara.viewChanged();
       });
     };
 
     return {
+      /** Proposes a checkpoint about this nara now. A refusal is a sentence for people. */
       ask: proposer.ask,
-      view: (): CheckpointsView => ({ ballot: proposer.ballot(), answers }),
+      views: { checkpoints: (): CheckpointsView => ({ ballot: proposer.ballot(), answers }) },
       start() {
         nara.on(proposal, ({ payload }) => answer(payload));
         proposer.start();
-        return accept(undefined);
       },
     };
-  });
-
-  return { service: checkpoints, ...forward(checkpoints, "ask", "view") };
-}
+  },
+});

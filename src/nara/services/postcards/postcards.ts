@@ -17,7 +17,6 @@
 import * as v from "valibot";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
-import type { Crypto, KeyPair } from "../../base/ports.ts";
 import { english, type Texts, withDetail } from "../../base/texts.ts";
 import { lowestTier, trustTiers } from "../../base/tiers.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
@@ -25,13 +24,15 @@ import { decodeBase64 } from "../../codec/base64.ts";
 import { cleanText } from "../../codec/written-text.ts";
 import { social } from "../../events/social.ts";
 import { type Stamp, stamps } from "../../events/social-reasons.ts";
-import type { Coordinate } from "../../identity/barrio.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
 import type { Postcard } from "../../mesh/protocol.ts";
 import { canCall, isExpectedToStayOnline } from "../../neighbours/neighbour.ts";
-import { forward, type ServiceContext, service } from "../../runtime/service.ts";
+import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
+import { coordinatesService } from "../coordinates.ts";
 import type { Delivery } from "../gossip/direct.ts";
+import { presenceService } from "../presence/presence.ts";
+import { socialService } from "../social/social.ts";
 import { findAccountable, hopsOf, newPostcard, signAsAuthor } from "./chain.ts";
 import {
   buzzOfHomecoming,
@@ -55,21 +56,6 @@ import {
   wasCarried,
 } from "./route.ts";
 
-export interface PostcardsParts {
-  /** The name of this nara. */
-  readonly me: string;
-  readonly keyPair: Pick<KeyPair, "sign">;
-  readonly verify: Crypto["verify"];
-  /** The place of this nara on the map of round trips. */
-  place(): Coordinate | undefined;
-  /** Adds to the buzz of this nara. */
-  addBuzz(by: number): void;
-  /** Sends a stamp to the writer of a postcard. */
-  sendAnswer(writer: string, stamp: Stamp): Promise<Outcome<Delivery>>;
-}
-
-export type Postcards = ReturnType<typeof createPostcards>;
-
 /**
  * Postcards that one nara may send in a minute, counted separately for each tier. For each
  * of them, this nara may send requests to three others.
@@ -83,93 +69,85 @@ const maxPostcardsOfGroupPerMinute = { guide: 120, trusted: 120, stayed: 30, new
 /** Senders whose rate is limited at the same time. */
 const maxSenders = 1000;
 
-export function createPostcards(parts: PostcardsParts) {
-  const { me } = parts;
-  const journeys = createJourneys(me);
-  const history = createPostcardHistory(journeys);
-  const notice = journeyComplete(journeys.isPending);
+export const postcardsService = builtInService({
+  name: "postcards",
+  needs: { presence: presenceService, coordinates: coordinatesService, social: socialService },
+  setup(nara, { presence, coordinates, social: teases }) {
+    const { clock, ledger, mesh, keyPair } = nara;
+    const me = nara.me.name;
+    const journeys = createJourneys(me);
+    const history = createPostcardHistory(journeys);
+    const notice = nara.register(journeyComplete(journeys.isPending));
 
-  /** These events name the author and change its clout, so a card without a proven author causes none. */
-  const emitJourneyEvent = (
-    nara: ServiceContext,
-    author: string | undefined,
-    reason: JourneyReason,
-  ): void => {
-    if (author !== undefined) nara.emit(social, journeyPayload(me, author, reason));
-  };
-
-  /** The next carriers, in the order in which they are tried. */
-  const nextCarriers = (nara: ServiceContext, card: Postcard): readonly string[] => {
-    const nowS = secondsOf(nara.clock.nowNs());
-    const carriers = nara
-      .neighbours()
-      .filter(({ name, life }) => life.online === "ONLINE" && canCall(nara, name))
-      .map(
-        ({ name, status }): CarrierCandidate => ({
-          name,
-          clout: nara.projections.clout.scoreOf(name, nowS),
-          place: status.coordinates,
-        }),
-      );
-    return rankNextCarriers({ name: me, place: parts.place() }, card, carriers);
-  };
-
-  const sendTo =
-    (nara: ServiceContext, card: Postcard) =>
-    async (name: string): Promise<Outcome<void, NotTaken>> => {
-      const sent = await nara.mesh.client.relayPostcard(name, card);
-      if (sent.ok) return sent;
-      return refuse({ why: sent.refusal.why, mayTravel: mayTravelAfter[sent.refusal.type] });
+    /** These events name the author and change its clout, so a card without a proven author causes none. */
+    const emitJourneyEvent = (author: string | undefined, reason: JourneyReason): void => {
+      if (author !== undefined) nara.emit(social, journeyPayload(me, author, reason));
     };
 
-  const completeOwn = (nara: ServiceContext, card: Postcard): Outcome<void> => {
-    history.cameHome(card.id, nowMs(nara));
-    emitJourneyEvent(nara, me, "journey-complete");
-    nara.emit(notice, noticeOf(card, me));
-    parts.addBuzz(buzzOfHomecoming);
-    nara.viewChanged();
-    return accept(undefined);
-  };
+    /** The next carriers, in the order in which they are tried. */
+    const nextCarriers = (card: Postcard): readonly string[] => {
+      const nowS = secondsOf(nara.clock.nowNs());
+      const carriers = nara
+        .neighbours()
+        .filter(({ name, life }) => life.online === "ONLINE" && canCall(nara, name))
+        .map(
+          ({ name, status }): CarrierCandidate => ({
+            name,
+            clout: nara.projections.clout.scoreOf(name, nowS),
+            place: status.coordinates,
+          }),
+        );
+      return rankNextCarriers({ name: me, place: coordinates.place() }, card, carriers);
+    };
 
-  const passOn = async (
-    nara: ServiceContext,
-    card: Postcard,
-    from: Accountable | undefined,
-  ): Promise<Outcome<void>> => {
-    emitJourneyEvent(nara, authorName(from), "journey-pass");
-    parts.addBuzz(buzzOfPassing);
-    history.carried(card, from, nowMs(nara));
-    nara.viewChanged();
-    const next = nextCarriers(nara, card);
-    if (next.length === 0) return refuse(stuckText);
-    const result = await sendToFirstTaker(next, sendTo(nara, card));
-    if (result.ok) return accept(undefined);
-    return refuse(forwardText(result.refusal.name, result.refusal.why));
-  };
+    const sendTo =
+      (card: Postcard) =>
+      async (name: string): Promise<Outcome<void, NotTaken>> => {
+        const sent = await nara.mesh.client.relayPostcard(name, card);
+        if (sent.ok) return sent;
+        return refuse({ why: sent.refusal.why, mayTravel: mayTravelAfter[sent.refusal.type] });
+      };
 
-  const receive = (
-    nara: ServiceContext,
-    card: Postcard,
-    sender: string,
-    author: string | undefined,
-  ) =>
-    receivePostcard(
-      {
-        me,
-        keyPair: parts.keyPair,
-        journeys,
-        verify: parts.verify,
-        keyOf: (name) => decodeBase64(nara.keyring.keyOf(name) ?? ""),
-        nowNs: nara.clock.nowNs,
-        monotonicMs: nara.clock.monotonicMs,
-      },
-      card,
-      sender,
-      author,
-    );
+    const completeOwn = (card: Postcard): Outcome<void> => {
+      history.cameHome(card.id, nowMs(nara));
+      emitJourneyEvent(me, "journey-complete");
+      nara.emit(notice, noticeOf(card, me));
+      presence.own.addBuzz(buzzOfHomecoming);
+      nara.viewChanged();
+      return accept(undefined);
+    };
 
-  const postcards = service("postcards", [notice], (nara) => {
-    const { clock, ledger, mesh } = nara;
+    const passOn = async (
+      card: Postcard,
+      from: Accountable | undefined,
+    ): Promise<Outcome<void>> => {
+      emitJourneyEvent(authorName(from), "journey-pass");
+      presence.own.addBuzz(buzzOfPassing);
+      history.carried(card, from, nowMs(nara));
+      nara.viewChanged();
+      const next = nextCarriers(card);
+      if (next.length === 0) return refuse(stuckText);
+      const result = await sendToFirstTaker(next, sendTo(card));
+      if (result.ok) return accept(undefined);
+      return refuse(forwardText(result.refusal.name, result.refusal.why));
+    };
+
+    const receive = (card: Postcard, sender: string, author: string | undefined) =>
+      receivePostcard(
+        {
+          me,
+          keyPair,
+          journeys,
+          verify: nara.crypto.verify,
+          keyOf: (name) => decodeBase64(nara.keyring.keyOf(name) ?? ""),
+          nowNs: nara.clock.nowNs,
+          monotonicMs: nara.clock.monotonicMs,
+        },
+        card,
+        sender,
+        author,
+      );
+
     const stopReading = ledger.onAdd(({ event }) => {
       if (event.kind !== "social") return;
       const { reason, actor, target } = event.payload;
@@ -205,14 +183,14 @@ export function createPostcards(parts: PostcardsParts) {
     ): Promise<Outcome<void>> => {
       if (!hasRoomFor(card, sender, isReplay)) return refuse("too many postcards at once");
       const from = await findAccountable(card, isReplay ? undefined : sender, {
-        verify: parts.verify,
+        verify: nara.crypto.verify,
         keyOf: nara.keyring.keyOf,
         mayBeGoNara: (name) => mayBeGoNara(nara, name),
       });
-      const arrived = await receive(nara, card, sender, authorName(from));
+      const arrived = await receive(card, sender, authorName(from));
       if (!arrived.ok) return arrived;
       const signed = arrived.value.card;
-      return arrived.value.isHome ? completeOwn(nara, signed) : passOn(nara, signed, from);
+      return arrived.value.isHome ? completeOwn(signed) : passOn(signed, from);
     };
 
     /**
@@ -228,15 +206,15 @@ export function createPostcards(parts: PostcardsParts) {
       if (mesh.address() === "") {
         return refuse(withDetail(texts, texts.refusals.noWayHome, mesh.trouble()));
       }
-      const card = signAsAuthor(newPostcard(me, message, clock.nowNs()), parts.keyPair);
-      const next = nextCarriers(nara, card);
+      const card = signAsAuthor(newPostcard(me, message, clock.nowNs()), keyPair);
+      const next = nextCarriers(card);
       if (next.length === 0) return refuse(texts.refusals.noCarrier);
       // Before sending, because the postcard may come home before the first carrier has answered.
       journeys.start(card, clock.monotonicMs());
       history.sent(card.id, nowMs(nara));
       nara.viewChanged();
       let mayTravel = false;
-      const sendCardTo = sendTo(nara, card);
+      const sendCardTo = sendTo(card);
       const result = await sendToFirstTaker(next, async (name) => {
         const sent = await sendCardTo(name);
         if (!sent.ok) mayTravel ||= sent.refusal.mayTravel || wasCarried(sent.refusal.why);
@@ -258,7 +236,7 @@ export function createPostcards(parts: PostcardsParts) {
     const answer = async (id: string, stamp: Stamp): Promise<Outcome<Delivery>> => {
       const card = history.view().carriedCards.find((one) => one.id === id);
       if (card?.from.role !== "author") return refuse(nara.texts().refusals.forgottenPostcard);
-      const delivery = await parts.sendAnswer(card.from.name, stamp);
+      const delivery = await teases.waveOrStamp(card.from.name, `stamp ${stamp}`);
       if (delivery.ok) {
         history.markAnswered(id, stamp);
         nara.viewChanged();
@@ -269,6 +247,8 @@ export function createPostcards(parts: PostcardsParts) {
     return {
       carry,
       send,
+      /** The postcards of this nara that have come home, the latest first. */
+      home: journeys.gallery,
       views: { postcards: history.view },
       commands: {
         /** Sends a postcard, and gives its id. A page uses its outbox instead. */
@@ -282,7 +262,7 @@ export function createPostcards(parts: PostcardsParts) {
       },
       start() {
         nara.on(notice, ({ payload }) => {
-          emitJourneyEvent(nara, journeys.endPending(payload), "journey-complete");
+          emitJourneyEvent(journeys.endPending(payload), "journey-complete");
         });
         nara.every(
           () => journeySweepMs,
@@ -290,24 +270,16 @@ export function createPostcards(parts: PostcardsParts) {
             for (const { author } of journeys.removeExpired(clock.monotonicMs())) {
               // A timeout lowers the writer's clout, and a postcard cannot return to a closed page.
               const writer = nara.neighbours().find(({ name }) => name === author);
-              if (isExpectedToStayOnline(writer)) emitJourneyEvent(nara, author, "journey-timeout");
+              if (isExpectedToStayOnline(writer)) emitJourneyEvent(author, "journey-timeout");
             }
             if (history.markLost(nowMs(nara))) nara.viewChanged();
           },
         );
-        return accept(undefined);
       },
       stop: stopReading,
     };
-  });
-
-  return {
-    service: postcards,
-    ...forward(postcards, "carry", "send"),
-    /** The postcards of this nara that have come home, the latest first. */
-    home: journeys.gallery,
-  };
-}
+  },
+});
 
 /**
  * Whether the postcard may be under way although the request failed. A nara sends the postcard on

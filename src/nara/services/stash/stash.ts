@@ -15,20 +15,18 @@
  * docs/reference/differences.md, Stash.
  */
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
-import { accept } from "../../base/outcome.ts";
 import { chau, heyThere } from "../../events/presence.ts";
 import { social } from "../../events/social.ts";
-import type { MemoryProfile } from "../../identity/host.ts";
-import { type Neighbours, reachableNeighbours } from "../../neighbours/neighbour.ts";
+import { reachableNeighbours } from "../../neighbours/neighbour.ts";
 import type { StashFigures } from "../../neighbours/status.ts";
 import { type Message, namePrefix } from "../../runtime/behaviour.ts";
 import {
   type Addressee,
-  forward,
-  type Service,
+  type ApiOf,
+  builtInService,
   type ServiceContext,
-  service,
 } from "../../runtime/service.ts";
+import { presenceService } from "../presence/presence.ts";
 import { createKeeper, createNoteReturns, maxOwners, responseOf } from "./keeper.ts";
 import {
   createConfidantClient,
@@ -41,9 +39,8 @@ import {
   stashStore,
   whyRequestIsInvalid,
 } from "./messages.ts";
-import type { Note } from "./note.ts";
 import { type Candidate, keepers, wantedConfidants } from "./note-plan.ts";
-import { createOwnNote, type OwnNote } from "./own-note.ts";
+import { createOwnNote } from "./own-note.ts";
 
 /**
  * The note that others keep for this nara, and the notes that it keeps for others
@@ -65,32 +62,6 @@ export interface StashView {
   readonly keeping: { readonly owners: number; readonly bytes: number; readonly room: number };
 }
 
-export interface StashParts {
-  /** False if nobody can have a note of this nara. Then it does not ask for one. */
-  readonly mayHaveNote: boolean;
-  /** It can change at any time. */
-  memory(): MemoryProfile;
-  readonly neighbours: Neighbours;
-  /** The view has changed. */
-  onChange(): void;
-}
-
-export interface Stash {
-  readonly service: Service;
-  /**
-   * Writes a new note, and resolves when the first confidant keeps it. A refusal is the reason why
-   * there is none yet. The search for confidants continues in both cases.
-   */
-  readonly write: OwnNote["write"];
-  note(): Note | undefined;
-  /** An older version that the person has not replaced. The next `write` discards it. */
-  earlier(): Note | undefined;
-  /** Whether this nara keeps a note for the nara with this name. */
-  keepsNoteOf(name: string): boolean;
-  figures(): StashFigures;
-  view(): StashView;
-}
-
 /** Start of the search for naras that do not use the plaza. */
 const withoutPlazaMs = 10_000;
 /** Time between two checks of the confidants. */
@@ -100,35 +71,40 @@ const afterChauMs = 1000;
 /** An older hey_there was recovered from others. Its author has not just returned. */
 const maxHeyThereAgeNs = 300_000_000_000n;
 
-export function createStash(parts: StashParts): Stash {
-  const { neighbours, onChange } = parts;
-  const room = (): number => maxOwners(parts.memory().mode);
-  const keeper = createKeeper(room, (name) => stash.running.tierOf(name));
-  const keepsNoteOf = (name: string): boolean => keeper.of(name) !== undefined;
-  const stashRefresh = createStashRefresh(keepsNoteOf);
+export type Stash = ApiOf<typeof stashService>;
 
-  const candidatesOf = (nara: ServiceContext): readonly Candidate[] =>
-    reachableNeighbours(nara, neighbours).flatMap(({ name, status }) => {
-      const id = nara.keyring.idOf(name) || status.id || namePrefix + name;
-      if (name === nara.me.name) return [];
-      return { name, id, onlineMinutes: nara.lives.onlineMinutesOf(name) };
-    });
+export const stashService = builtInService({
+  name: "stash",
+  needs: { presence: presenceService },
+  messages: stashBehaviours,
+  viewIntervalMs: 500,
+  setup(nara, { presence }) {
+    const { me, clock, settings } = nara;
+    const room = (): number => maxOwners(settings.memory.mode);
+    const keeper = createKeeper(room, nara.trust.tierOf);
+    const keepsNoteOf = (name: string): boolean => keeper.of(name) !== undefined;
+    const stashRefresh = nara.register(createStashRefresh(keepsNoteOf));
 
-  const stash = service("stash", [...stashBehaviours, stashRefresh], (nara) => {
-    const { me, clock } = nara;
+    const candidates = (): readonly Candidate[] =>
+      reachableNeighbours(nara, presence).flatMap(({ name, status }) => {
+        const id = nara.keyring.idOf(name) || status.id || namePrefix + name;
+        if (name === me.name) return [];
+        return { name, id, onlineMinutes: nara.lives.onlineMinutesOf(name) };
+      });
+
     const nowS = (): number => secondsOf(clock.nowNs());
     const returns = createNoteReturns(nara, keeper);
     nara.onErased(keeper.delete);
     const own = createOwnNote({
       nara,
-      mayHaveNote: parts.mayHaveNote,
+      mayHaveNote: settings.mayHaveNote,
       confidantClient: createConfidantClient(nara),
-      candidates: () => candidatesOf(nara),
+      candidates,
       askPlaza() {
         if (nara.plazaIsOpen()) nara.emit(stashRefresh, { owner_id: me.id, owner: me.name });
       },
       onRecovered: (count) => void nara.emit(stashRecovered, { count }),
-      onChange,
+      onChange: nara.viewChanged,
     });
     const confidants = () => keepers(own.situation()).map(({ name }) => name);
 
@@ -146,7 +122,7 @@ export function createStash(parts: StashParts): Stash {
       }
       nara.log.info(`keeps a note for ${owner.name}`);
       if (outcome.value.isNew) emitStashStored(nara, owner.name);
-      onChange();
+      nara.viewChanged();
       return { ...ack, reason: "" };
     });
 
@@ -190,22 +166,29 @@ export function createStash(parts: StashParts): Stash {
       if (meshTrouble !== before) own.connectionChanged();
     });
 
+    const figures = (): StashFigures => ({
+      stored: keeper.count,
+      bytes: keeper.bytes,
+      confidants: confidants().length,
+    });
+    presence.contributeToStatus({ stash: figures });
+    presence.retain(keepsNoteOf);
+
     return {
-      ...own,
-      figures: () => ({
-        stored: keeper.count,
-        bytes: keeper.bytes,
-        confidants: confidants().length,
-      }),
-      view: (): StashView => ({
-        isSearching: own.isSearching(),
-        savedAtMs: own.note()?.savedAtMs ?? 0,
-        hasEarlier: own.earlier() !== undefined,
-        confidants: confidants().sort(),
-        wanted: wantedConfidants,
-        keeping: { owners: keeper.count, bytes: keeper.bytes, room: room() },
-      }),
-      tierOf: nara.trust.tierOf,
+      write: own.write,
+      note: own.note,
+      earlier: own.earlier,
+      figures,
+      views: {
+        stash: (): StashView => ({
+          isSearching: own.isSearching(),
+          savedAtMs: own.note()?.savedAtMs ?? 0,
+          hasEarlier: own.earlier() !== undefined,
+          confidants: confidants().sort(),
+          wanted: wantedConfidants,
+          keeping: { owners: keeper.count, bytes: keeper.bytes, room: room() },
+        }),
+      },
       start() {
         const cancelStart = nara.after(withoutPlazaMs, own.connectionChanged);
         nara.onPlazaOpen(() => {
@@ -213,21 +196,14 @@ export function createStash(parts: StashParts): Stash {
           own.connectionChanged();
         });
         nara.every(() => checkPeriodMs, own.step);
-        return accept(undefined);
       },
       stop() {
         stopListening();
         own.stop();
       },
     };
-  });
-
-  return {
-    service: stash,
-    keepsNoteOf,
-    ...forward(stash, "write", "note", "earlier", "figures", "view"),
-  };
-}
+  },
+});
 
 const authorOf = ({ from, fromId }: Message): Addressee => ({ name: from, id: fromId });
 
