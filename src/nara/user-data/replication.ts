@@ -27,17 +27,6 @@ import type { UserData } from "./user-data.ts";
 /** `storage`: the device could not read or write. */
 export type SyncResult = Outcome<void, ApiError | "storage">;
 
-/** Run one operation at a time, and begin with `pull`. */
-export interface Replication {
-  /** Merges the segments that this device has not seen. */
-  pull(): Promise<SyncResult>;
-  /** Uploads until no record is pending. */
-  push(): Promise<SyncResult>;
-  /** Deletes the server's copy, except for the setting that tells other devices that sync is off. */
-  deleteCopy(): Promise<SyncResult>;
-  hasPending(): boolean;
-}
-
 export interface ReplicationDeps {
   readonly userData: UserData;
   readonly server: Pick<ServerApi, "request">;
@@ -66,7 +55,8 @@ const smallSegmentBytes = 4096;
 /** The largest record fits beside a small segment, so every upload makes progress. */
 const maxSegmentBytes = maxRecordBytes + smallSegmentBytes;
 
-export function createReplication(deps: ReplicationDeps): Replication {
+/** Run one operation at a time, and begin with `pull`. */
+export function createReplication(deps: ReplicationDeps) {
   const { userData, server, cipher, random } = deps;
   const { records } = userData;
   const segments = new Map<string, KnownSegment>();
@@ -197,8 +187,10 @@ export function createReplication(deps: ReplicationDeps): Replication {
   };
 
   return {
+    /** Merges the segments that this device has not seen. */
     pull,
-    async push() {
+    /** Uploads until no record is pending. */
+    async push(): Promise<SyncResult> {
       while (pending.size > 0) {
         const { keys, replaces } = planUpload();
         const result = await upload(keys, replaces);
@@ -206,7 +198,8 @@ export function createReplication(deps: ReplicationDeps): Replication {
       }
       return accept(undefined);
     },
-    async deleteCopy() {
+    /** Deletes the server's copy, except for the setting that tells other devices that sync is off. */
+    async deleteCopy(): Promise<SyncResult> {
       const isDeleted =
         listedIds.length === 1 && uploaded.size === 1 && !pending.has(syncSettingKey);
       return isDeleted ? accept(undefined) : upload([syncSettingKey], [...listedIds]);

@@ -104,18 +104,12 @@ export const maxListeners = 32;
 /** Older events are not sent. */
 const newsAgeNs = 60_000_000_000n;
 
-export interface Stream {
-  /**
-   * Calls `listener` with all new events, and first with a greeting. Undefined if there are too
-   * many listeners.
-   */
-  subscribe(listener: StreamListener): Cancel | undefined;
-}
+export type Stream = ReturnType<typeof createStream>;
 
 /**
  * The stream of `/events`: new events as server-sent events (docs/reference/protocol/ui-and-api.md §b, SSE).
  */
-export function createStream({ me, clock, ledger }: WebApiParts): Stream {
+export function createStream({ me, clock, ledger }: WebApiParts) {
   const listeners = new Set<StreamListener>();
   let stopListening: Cancel = () => {};
 
@@ -135,7 +129,11 @@ export function createStream({ me, clock, ledger }: WebApiParts): Stream {
   };
 
   return {
-    subscribe(listener) {
+    /**
+     * Calls `listener` with all new events, and first with a greeting. Undefined if there are too
+     * many listeners.
+     */
+    subscribe(listener: StreamListener): Cancel | undefined {
       if (listeners.size >= maxListeners) return undefined;
       if (listeners.size === 0) {
         stopListening = ledger.onAdd(({ event, proof }) => {

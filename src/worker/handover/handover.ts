@@ -207,32 +207,20 @@ export interface Snapshot {
   readonly digest: string;
 }
 
-/**
- * Reads, merges and deletes the database of one origin for a handover. No nara runs for this, so none is
- * born, and none takes over from the user's other devices. Entries move unchanged, so the host at the
- * current origin migrates those of older versions. Methods reject if the database fails.
- */
-export interface OriginData {
-  /** Undefined if this origin has no nara. */
-  read(): Promise<Outcome<Snapshot | undefined>>;
-  /** Adds entries of another origin. It is idempotent, and never undoes a later change. */
-  merge(entries: readonly DatabaseEntry[]): Promise<void>;
-  /**
-   * Makes the soul this origin's nara. If there is a different one, that one stays, both are pinned among
-   * the replaced naras, and the result is the id of the adopted one.
-   */
-  adopt(soul: NamedSoul): Promise<Outcome<string | undefined>>;
-  /** Deletes the recovery cookie and the database. */
-  clear(): Promise<Outcome<void>>;
-}
-
 export interface OriginDataDeps {
   readonly database: Database;
   readonly cookie: Pick<RecoveryCookie, "restore" | "remove">;
   nowMs(): number;
 }
 
-export function createOriginData({ database, cookie, nowMs }: OriginDataDeps): OriginData {
+export type OriginData = ReturnType<typeof createOriginData>;
+
+/**
+ * Reads, merges and deletes the database of one origin for a handover. No nara runs for this, so none is
+ * born, and none takes over from the user's other devices. Entries move unchanged, so the host at the
+ * current origin migrates those of older versions. Methods reject if the database fails.
+ */
+export function createOriginData({ database, cookie, nowMs }: OriginDataDeps) {
   // It tells a browser that denies storage, and so has no nara, from a damaged database.
   const storage = createHostStorage(database);
 
@@ -248,7 +236,8 @@ export function createOriginData({ database, cookie, nowMs }: OriginDataDeps): O
   };
 
   return {
-    async read() {
+    /** Undefined if this origin has no nara. */
+    async read(): Promise<Outcome<Snapshot | undefined>> {
       const found = await findSoul();
       if (!found.ok) return found;
       const soul = found.value;
@@ -261,14 +250,19 @@ export function createOriginData({ database, cookie, nowMs }: OriginDataDeps): O
       return accept({ soul, entries, digest: sha256Hex(JSON.stringify([soul, content])) });
     },
 
-    async merge(entries) {
+    /** Adds entries of another origin. It is idempotent, and never undoes a later change. */
+    async merge(entries: readonly DatabaseEntry[]): Promise<void> {
       const present = new Map(await database.list(""));
       await database.write(
         entries.map(([key, value]) => [key, mergeValues(key, present.get(key), value)]),
       );
     },
 
-    async adopt(soul) {
+    /**
+     * Makes the soul this origin's nara. If there is a different one, that one stays, both are pinned among
+     * the replaced naras, and the result is the id of the adopted one.
+     */
+    async adopt(soul: NamedSoul): Promise<Outcome<string | undefined>> {
       const [identity, found] = [identityOf(soul), await findSoul()];
       if (!identity.ok) return identity;
       if (!found.ok) return found;
@@ -283,7 +277,8 @@ export function createOriginData({ database, cookie, nowMs }: OriginDataDeps): O
       return accept(identity.value.id);
     },
 
-    async clear() {
+    /** Deletes the recovery cookie and the database. */
+    async clear(): Promise<Outcome<void>> {
       if (!(await cookie.remove())) return refuse("the server is unreachable");
       return (await storage.clear()) ? accept(undefined) : refuse("the database was not cleared");
     },

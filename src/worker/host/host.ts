@@ -44,10 +44,6 @@ export interface HostParts extends Omit<NaraRunnerParts, "onState" | "onDelta">,
   close(): void;
 }
 
-export interface Host {
-  connect(port: PagePort): void;
-}
-
 /** A frame of a 60 Hz display, in whole milliseconds. */
 const frameMs = 16;
 /** A page that is reloaded comes back within this time, so the nara does not say chau before. */
@@ -113,7 +109,9 @@ interface ConnectedPage {
   hasFocus?: boolean;
 }
 
-export function createHost(parts: HostParts): Host {
+export type Host = ReturnType<typeof createHost>;
+
+export function createHost(parts: HostParts) {
   const { clock, locks } = parts;
   const epoch = bytesToHex(parts.random.bytes(8));
   const pages = new Set<ConnectedPage>();
@@ -285,7 +283,7 @@ export function createHost(parts: HostParts): Host {
   };
 
   return {
-    connect: (port) => {
+    connect: (port: PagePort) => {
       const page: ConnectedPage = { port, updates: "nothing", stopWatching: () => {} };
       page.stopWatching = clock.after(helloTimeoutMs, () => removePage(page));
       addPage(page);

@@ -65,47 +65,6 @@ export interface NaraRunnerParts {
   onDelta(delta: NaraViewDelta, nara: HostedNara): void;
 }
 
-export interface NaraRunner {
-  state(): HostState;
-  /**
-   * Starts the stored nara if it was not started yet. If none is stored, it tries the recovery cookie,
-   * and then creates one, unless the person brings one.
-   * If the copy is of this nara, the nara continues with its life and memories.
-   */
-  start(hello: StartingHello): void;
-  /** Says chau before it returns, because the worker may end now. Then disconnects and unlocks. */
-  stop(): Promise<void>;
-  /** The nara that runs here. The refusal says why there is none. */
-  nara(): Outcome<HostedNara>;
-  isRunning(nara: HostedNara): boolean;
-  /** The identity of the nara that runs here or in another host. The refusal says why there is none. */
-  identity(): Outcome<Identity>;
-  /** Runs the work after all earlier work. Undefined if it threw an error, which is in the log. */
-  inTurn<Result>(work: () => Promise<Result>): Promise<Result | undefined>;
-  /**
-   * Stores another identity and runs it instead. With a `continuation`, the nara goes on with its
-   * settings, life and memories. Call it inside `inTurn` only.
-   */
-  changeIdentity(next: Identity, options?: ChangeIdentityOptions): Promise<Outcome<void>>;
-  /** Runs the nara here again that another device has taken over. Call it inside `inTurn` only. */
-  useHere(): Promise<Outcome<void>>;
-  /** Stops the nara, and deletes the cookie and all stored data. Call it inside `inTurn` only. */
-  signOut(): Promise<Outcome<void>>;
-  /** Erases the nara at its server, and then signs out. Call it inside `inTurn` only. */
-  erase(): Promise<Outcome<void>>;
-  /**
-   * Brings the nara to the village of a website, or back to its plaza if that is "". Back on its plaza,
-   * it has its earlier memories, and none from the village. Call it inside `inTurn` only.
-   */
-  goToVillage(village: string): Promise<Outcome<void>>;
-  /** With it, another host continues the nara. Undefined if it does not run here. */
-  copy(): Promise<NaraCopy | undefined>;
-  /** Starts the nara again, without its memories. Call it inside `inTurn` only. */
-  restart(): Promise<void>;
-  /** Stores a setting and applies it to the running nara. Call it inside `inTurn` only. */
-  changeSetting(change: SettingChange): Promise<Outcome<void>>;
-}
-
 type StartingHello = Pick<
   Extract<ToHost, { type: "hello" }>,
   "origin" | "bringsNara" | "invitation" | "copy"
@@ -163,7 +122,9 @@ const restoreBackoff = { firstMs: 1000, maxMs: 15_000 };
 /** The server forgets an erasure after a year, and the device must not upload the nara even then. */
 const erasedFlagOf = ({ id }: Identity): string => `erased ${id}`;
 
-export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
+export type NaraRunner = ReturnType<typeof createNaraRunner>;
+
+export function createNaraRunner(parts: NaraRunnerParts) {
   const { clock, random, store, locks, cookie, texts } = parts;
   const queue = createWorkQueue((why) => parts.log({ level: "error", service: "host", text: why }));
   let phase: Phase = { is: "stopped" };
@@ -511,9 +472,14 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
   };
 
   return {
-    state: () => stateOf(phase, parts.storage.state(), restoredId),
+    state: (): HostState => stateOf(phase, parts.storage.state(), restoredId),
 
-    start: (hello) => {
+    /**
+     * Starts the stored nara if it was not started yet. If none is stored, it tries the recovery cookie,
+     * and then creates one, unless the person brings one.
+     * If the copy is of this nara, the nara continues with its life and memories.
+     */
+    start: (hello: StartingHello) => {
       if (isStarted) return;
       isStarted = true;
       origin = hello.origin;
@@ -522,7 +488,8 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
       void queue.run(() => restoreAndRun(hello, stopsBefore));
     },
 
-    stop: async () => {
+    /** Says chau before it returns, because the worker may end now. Then disconnects and unlocks. */
+    stop: async (): Promise<void> => {
       const old = phase;
       phase = { is: "stopped" };
       isStarted = false;
@@ -538,18 +505,37 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
       });
     },
 
-    nara: () => (phase.is === "running" ? accept(phase.nara) : refuse(whyNoNara(phase, texts()))),
-    identity: () =>
+    /** The nara that runs here. The refusal says why there is none. */
+    nara: (): Outcome<HostedNara> =>
+      phase.is === "running" ? accept(phase.nara) : refuse(whyNoNara(phase, texts())),
+    /** The identity of the nara that runs here or in another host. The refusal says why there is none. */
+    identity: (): Outcome<Identity> =>
       "identity" in phase ? accept(phase.identity) : refuse(whyNoNara(phase, texts())),
     isRunning,
+    /** Runs the work after all earlier work. Undefined if it threw an error, which is in the log. */
     inTurn: queue.run,
+    /**
+     * Stores another identity and runs it instead. With a `continuation`, the nara goes on with its
+     * settings, life and memories. Call it inside `inTurn` only.
+     */
     changeIdentity,
+    /** Runs the nara here again that another device has taken over. Call it inside `inTurn` only. */
     useHere,
-    signOut: () => signOut(),
+    /** Stops the nara, and deletes the cookie and all stored data. Call it inside `inTurn` only. */
+    signOut: (): Promise<Outcome<void>> => signOut(),
+    /** Erases the nara at its server, and then signs out. Call it inside `inTurn` only. */
     erase,
+    /**
+     * Brings the nara to the village of a website, or back to its plaza if that is "". Back on its plaza,
+     * it has its earlier memories, and none from the village. Call it inside `inTurn` only.
+     */
     goToVillage,
-    copy: async () => (phase.is === "running" ? copyOf(phase) : undefined),
+    /** With it, another host continues the nara. Undefined if it does not run here. */
+    copy: async (): Promise<NaraCopy | undefined> =>
+      phase.is === "running" ? copyOf(phase) : undefined,
+    /** Starts the nara again, without its memories. Call it inside `inTurn` only. */
     restart,
+    /** Stores a setting and applies it to the running nara. Call it inside `inTurn` only. */
     changeSetting,
   };
 }

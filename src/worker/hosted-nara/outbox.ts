@@ -33,18 +33,6 @@ export interface KeptPostcard {
   readonly id?: string;
 }
 
-export interface Outbox {
-  /** Sends postcards that were written earlier, as soon as possible. */
-  start(): void;
-  stop(): void;
-  /** Adds a postcard, or sends a failed one again. */
-  send(message: string): Promise<Outcome<void>>;
-  discard(message: string): Outcome<void>;
-  /** The oldest first. */
-  postcards(): readonly KeptPostcard[];
-  onChange(listener: () => void): Cancel;
-}
-
 export interface OutboxParts {
   readonly nara: Pick<Nara, "view" | "watch" | "sendPostcard">;
   readonly identity: Pick<Identity, "id">;
@@ -79,7 +67,9 @@ export function mergeStoredOutboxes(first: unknown, second: unknown): unknown {
   return { ...a.output, left: [...left].filter((text) => !a.output.messages.includes(text)) };
 }
 
-export function createOutbox(parts: OutboxParts): Outbox {
+export type Outbox = ReturnType<typeof createOutbox>;
+
+export function createOutbox(parts: OutboxParts) {
   const { nara, identity, values, clock, texts } = parts;
   const changes = createListeners<void>();
   let kept: readonly KeptPostcard[] = [];
@@ -172,17 +162,19 @@ export function createOutbox(parts: OutboxParts): Outbox {
   };
 
   return {
-    start() {
+    /** Sends postcards that were written earlier, as soon as possible. */
+    start(): void {
       // Later, so that all who watch get this change before those that follow from it.
       stopWatching = nara.watch((delta) => delta.postcards && void loaded.then(followJourneys));
       loaded = load();
     },
-    stop() {
+    stop(): void {
       life = "stopped";
       stopWatching();
       cancelPause();
     },
-    async send(text) {
+    /** Adds a postcard, or sends a failed one again. */
+    async send(text: string): Promise<Outcome<void>> {
       const message = cleanText(text).trim();
       const why = whyInvalidMessage(message, texts());
       if (why !== undefined) return refuse(why);
@@ -196,8 +188,9 @@ export function createOutbox(parts: OutboxParts): Outbox {
       }
       return accept(undefined);
     },
-    discard: (message) => accept(keep(without(message))),
-    postcards: () => kept,
+    discard: (message: string): Outcome<void> => accept(keep(without(message))),
+    /** The oldest first. */
+    postcards: (): readonly KeptPostcard[] => kept,
     onChange: changes.add,
   };
 }

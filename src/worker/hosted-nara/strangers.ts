@@ -10,15 +10,6 @@ import {
 } from "../../shared/server-contract.ts";
 import type { KeyValues } from "../storage/database.ts";
 
-export interface PolicyTracker {
-  current(): StrangerPolicy;
-  /** Takes the header of a response. Without a valid one, as in a proxy's error page, the policy stays. */
-  update(header: string | null): void;
-  onChange(listener: () => void): Cancel;
-  /** Resolves when the stored policy has been read. */
-  readonly loaded: Promise<void>;
-}
-
 /** Everybody is a stranger except the user's own nara, its friends and the server's residents. */
 export interface Strangers {
   policy(): StrangerPolicy;
@@ -32,8 +23,10 @@ export interface Strangers {
 
 const storageKey = "stranger policy";
 
+export type PolicyTracker = ReturnType<typeof trackStrangerPolicy>;
+
 /** The policy is stored, so that it also applies when the cached app opens without a connection. */
-export function trackStrangerPolicy(values: Pick<KeyValues, "get" | "set">): PolicyTracker {
+export function trackStrangerPolicy(values: Pick<KeyValues, "get" | "set">) {
   const changes = createListeners<void>();
   let policy = defaultStrangerPolicy;
   const loaded = values.get(storageKey).then(
@@ -50,9 +43,11 @@ export function trackStrangerPolicy(values: Pick<KeyValues, "get" | "set">): Pol
     changes.notify();
   };
   return {
+    /** Resolves when the stored policy has been read. */
     loaded,
-    current: () => policy,
-    update: (header) => void loaded.then(() => apply(parseStrangerPolicy(header))),
+    current: (): StrangerPolicy => policy,
+    /** Takes the header of a response. Without a valid one, as in a proxy's error page, the policy stays. */
+    update: (header: string | null) => void loaded.then(() => apply(parseStrangerPolicy(header))),
     onChange: changes.add,
   };
 }

@@ -13,17 +13,6 @@ import { ownCloutView } from "../../nara/services/own-clout/own-clout-view.ts";
 import { isPersonal } from "../../nara/view/view-parts.ts";
 import type { KeyValues } from "../storage/database.ts";
 
-export interface Visits {
-  /**
-   * Reads the last visit, and stores the present one after ten seconds. Then it stores it once a minute
-   * and with each piece of news about my nara, because a browser that closes leaves no time for that.
-   */
-  start(): void;
-  stop(): void;
-  /** Null if there was none. */
-  last(): Promise<LastVisit | null>;
-}
-
 export interface VisitsParts {
   readonly nara: Pick<Nara, "view" | "watch" | "catchUp">;
   readonly identity: Pick<Identity, "id">;
@@ -76,7 +65,9 @@ const lastVisit = v.object({
 });
 export type LastVisit = v.InferOutput<typeof lastVisit>;
 
-export function createVisits({ nara, identity, values, clock }: VisitsParts): Visits {
+export type Visits = ReturnType<typeof createVisits>;
+
+export function createVisits({ nara, identity, values, clock }: VisitsParts) {
   let last: Promise<LastVisit | null> = Promise.resolve(null);
   let startedAtMs = 0;
   let earlierNews: LastVisit["news"] = [];
@@ -138,7 +129,11 @@ export function createVisits({ nara, identity, values, clock }: VisitsParts): Vi
   };
 
   return {
-    start() {
+    /**
+     * Reads the last visit, and stores the present one after ten seconds. Then it stores it once a minute
+     * and with each piece of news about my nara, because a browser that closes leaves no time for that.
+     */
+    start(): void {
       startedAtMs = msOf(clock.nowNs());
       last = read();
       void last.then((visit) => {
@@ -150,12 +145,13 @@ export function createVisits({ nara, identity, values, clock }: VisitsParts): Vi
       });
       cancelCatchUp = clock.after(catchUpAfterMs, () => void catchUp());
     },
-    stop() {
+    stop(): void {
       cancelSaving();
       cancelCatchUp();
       cancelWatching();
     },
-    last: () => last,
+    /** Null if there was none. */
+    last: (): Promise<LastVisit | null> => last,
   };
 }
 

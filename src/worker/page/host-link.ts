@@ -21,17 +21,6 @@ export interface HostTrouble {
   readonly type: "unreachable" | "silent" | "outdated";
 }
 
-export interface HostLink {
-  post(message: ToHost): void;
-  onMessage(listener: (message: ToPage) => void): void;
-  /** The listener gets undefined when the host answers again. */
-  onTrouble(listener: (trouble: HostTrouble | undefined) => void): void;
-  /** Says hello, unless the host has yet to answer the last one. A welcome and a snapshot follow. */
-  hello(): void;
-  /** To be called when the page closes. If the page comes back, it calls `hello` again. */
-  leave(): void;
-}
-
 export interface HostLinkParts {
   readonly clock: Pick<Clock, "after">;
   /** Undefined where there are no Web Locks. */
@@ -58,7 +47,9 @@ const maxTimeoutMs = 40_000;
 /** Time for an outdated host to say chau and end. */
 const oldHostStopMs = 500;
 
-export function createHostLink(parts: HostLinkParts): HostLink {
+export type HostLink = ReturnType<typeof createHostLink>;
+
+export function createHostLink(parts: HostLinkParts) {
   const listeners = new Set<(message: ToPage) => void>();
   const troubleListeners = new Set<(trouble: HostTrouble | undefined) => void>();
   let worker: WorkerPort | undefined;
@@ -194,10 +185,14 @@ export function createHostLink(parts: HostLinkParts): HostLink {
   };
 
   return {
-    post: (message) => worker?.post(message),
-    onMessage: (listener) => void listeners.add(listener),
-    onTrouble: (listener) => void troubleListeners.add(listener),
+    post: (message: ToHost) => worker?.post(message),
+    onMessage: (listener: (message: ToPage) => void) => void listeners.add(listener),
+    /** The listener gets undefined when the host answers again. */
+    onTrouble: (listener: (trouble: HostTrouble | undefined) => void) =>
+      void troubleListeners.add(listener),
+    /** Says hello, unless the host has yet to answer the last one. A welcome and a snapshot follow. */
     hello,
+    /** To be called when the page closes. If the page comes back, it calls `hello` again. */
     leave: () => {
       isPageOpen = false;
       cancelTimeout?.();

@@ -33,23 +33,6 @@ export interface ReplacedSoul extends NamedSoul {
   readonly isPinned?: boolean;
 }
 
-/** The promises never reject. The state of the storage says whether what was written will last. */
-export interface SoulStore {
-  read(): Promise<StoredSoul>;
-  write(kept: NamedSoul): Promise<void>;
-  /** Writes if nothing is stored yet. This is atomic, also between tabs. */
-  writeIfNone(kept: NamedSoul): Promise<void>;
-  /** The souls that were replaced, without those that cannot be read. */
-  readReplaced(): Promise<readonly ReplacedSoul[]>;
-  /** Replaces the list of replaced souls by what `change` makes of it. This is atomic, also between tabs. */
-  changeReplaced(
-    change: (replaced: readonly ReplacedSoul[]) => readonly ReplacedSoul[],
-  ): Promise<void>;
-  /** A setting that cannot be read has its initial value. */
-  readSettings(): Promise<Settings>;
-  writeSettings(settings: Settings): Promise<void>;
-}
-
 export const replacedSoulsKey = "replaced soul";
 export const settingsKey = "settings";
 /** Characters of an unreadable value that are shown to the person. */
@@ -62,22 +45,32 @@ const replacedSoul = v.object({
   isPinned: v.exactOptional(v.boolean()),
 });
 
-export function createSoulStore(storage: HostStorage, texts: CurrentTexts): SoulStore {
+export type SoulStore = ReturnType<typeof createSoulStore>;
+
+/** The promises never reject. The state of the storage says whether what was written will last. */
+export function createSoulStore(storage: HostStorage, texts: CurrentTexts) {
   return {
-    read: () =>
+    read: (): Promise<StoredSoul> =>
       storage.get(soulKey).then(
         (stored) => readSoul(stored, texts()),
         () => ({ is: "unreadable", stored: "", why: texts().host.cannotRead }),
       ),
-    write: (kept) => storage.set(soulKey, { ...kept }),
-    writeIfNone: (kept) =>
+    write: (kept: NamedSoul): Promise<void> => storage.set(soulKey, { ...kept }),
+    /** Writes if nothing is stored yet. This is atomic, also between tabs. */
+    writeIfNone: (kept: NamedSoul): Promise<void> =>
       storage.update(soulKey, (there) => (there === undefined ? { ...kept } : there)),
-    readReplaced: async () => parseReplacedSouls(await storage.get(replacedSoulsKey)),
-    changeReplaced: (change) =>
+    /** The souls that were replaced, without those that cannot be read. */
+    readReplaced: async (): Promise<readonly ReplacedSoul[]> =>
+      parseReplacedSouls(await storage.get(replacedSoulsKey)),
+    /** Replaces the list of replaced souls by what `change` makes of it. This is atomic, also between tabs. */
+    changeReplaced: (
+      change: (replaced: readonly ReplacedSoul[]) => readonly ReplacedSoul[],
+    ): Promise<void> =>
       storage.update(replacedSoulsKey, (stored) => change(parseReplacedSouls(stored))),
-    readSettings: async () => parseSettings(await storage.get(settingsKey)),
+    /** A setting that cannot be read has its initial value. */
+    readSettings: async (): Promise<Settings> => parseSettings(await storage.get(settingsKey)),
     // Preserves preferences of version 0.2 whose migration has failed so far.
-    writeSettings: (next) =>
+    writeSettings: (next: Settings): Promise<void> =>
       storage.update(settingsKey, (stored) => ({ ...Object(stored), ...next })),
   };
 }

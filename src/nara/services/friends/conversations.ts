@@ -65,21 +65,6 @@ export interface Conversation {
 }
 type MessagesByType = Record<MessageContent["type"], FriendMessage[]>;
 
-export interface Conversations {
-  /** Do not mutate the result. */
-  with(friendKey: string): Conversation;
-  stateOf(friendKey: string, message: FriendMessage): MailState;
-  /** The current value of the Lamport clock. */
-  sequenceOf(friendKey: string): number;
-  /** Adds my next message. @param after a sequence that is part of the same transaction */
-  append(
-    transaction: Transaction,
-    friendKey: string,
-    message: Omit<FriendMessage, "sequence" | "isMine">,
-    after?: number,
-  ): FriendMessage;
-}
-
 export const compareMessages = (a: FriendMessage, b: FriendMessage): number =>
   a.sequence - b.sequence || (a.id < b.id ? -1 : 1);
 
@@ -90,7 +75,9 @@ export const latestOf = (lists: readonly FriendMessage[][], count: number): Frie
     .sort(compareMessages)
     .slice(-count);
 
-export function indexConversations(userData: UserData): Conversations {
+export type Conversations = ReturnType<typeof indexConversations>;
+
+export function indexConversations(userData: UserData) {
   const conversations = new Map<string, Conversation>();
 
   const conversationWith = (friendKey: string): Conversation => {
@@ -143,10 +130,13 @@ export function indexConversations(userData: UserData): Conversations {
     );
 
   return {
+    /** Do not mutate the result. */
     with: conversationWith,
     stateOf,
+    /** The current value of the Lamport clock. */
     sequenceOf,
-    append(transaction, friendKey, { id, ...draft }, after = 0) {
+    /** Adds my next message. @param after a sequence that is part of the same transaction */
+    append(transaction: Transaction, friendKey: string, { id, ...draft }: Omit<FriendMessage, "sequence" | "isMine">, after = 0): FriendMessage {
       const sequence = Math.min(Math.max(sequenceOf(friendKey), after) + 1, maxSequence);
       const message = { ...draft, sequence, isMine: true };
       transaction.set(messages, messageRecordId(friendKey, id), message);

@@ -17,16 +17,6 @@ export interface FarFriend {
   readonly hat?: { readonly trend: string; readonly trendEmoji: string };
 }
 
-export interface FarFriends {
-  /** Undefined unless the friend lives in another village. */
-  of(card: NaraCard): FarFriend | undefined;
-  /** The friend has sent mail, so it may have woken up. */
-  heardFrom(key: string): void;
-  /** Looks up all absent friends again. */
-  refresh(): void;
-  stop(): void;
-}
-
 export const isOnlineHere = (
   { keyring, lives }: ServiceContext,
   { key, name }: Pick<NaraCard, "key" | "name">,
@@ -34,7 +24,9 @@ export const isOnlineHere = (
 
 const pollIntervalMs = 30_000;
 
-export function followFarFriends(nara: ServiceContext): FarFriends {
+export type FarFriends = ReturnType<typeof followFarFriends>;
+
+export function followFarFriends(nara: ServiceContext) {
   /** By key. A friend stays in it while the server does not know it, as after a restart. */
   const far = new Map<string, FarFriend>();
   const lookedUp = new Set<string>();
@@ -64,13 +56,17 @@ export function followFarFriends(nara: ServiceContext): FarFriends {
   );
 
   return {
-    of: (card) => (isOnlineHere(nara, card) ? undefined : far.get(card.key)),
-    heardFrom(key) {
+    /** Undefined unless the friend lives in another village. */
+    of: (card: NaraCard): FarFriend | undefined =>
+      isOnlineHere(nara, card) ? undefined : far.get(card.key),
+    /** The friend has sent mail, so it may have woken up. */
+    heardFrom(key: string): void {
       if (far.get(key)?.isAwake) return;
       lookedUp.delete(key);
       void task.run();
     },
-    refresh() {
+    /** Looks up all absent friends again. */
+    refresh(): void {
       lookedUp.clear();
       void task.run();
     },

@@ -37,14 +37,6 @@ import { maxFriends, maxRequests } from "./limits.ts";
 import { type Mail, parseMail } from "./mail.ts";
 import type { Mailbox } from "./mailbox.ts";
 
-export interface MailInbox {
-  /** Fetches the waiting mail. Failures are retried in the background. */
-  fetch(): Promise<unknown>;
-  /** Resolves with false if the mail could not be processed now. */
-  receiveDirect(sealed: string): Promise<boolean>;
-  stop(): void;
-}
-
 export interface InboxDeps {
   readonly sync: Sync;
   readonly mailbox: Mailbox;
@@ -62,7 +54,7 @@ interface StoredMail {
   readonly message?: { readonly friendKey: string; readonly id: string };
 }
 
-export function createInbox(nara: ServiceContext, deps: InboxDeps): MailInbox {
+export function createInbox(nara: ServiceContext, deps: InboxDeps) {
   const { userData, server } = nara;
   const { sync, mailbox, conversations } = deps;
   const unacknowledged = new Map<string, StoredMail>();
@@ -135,9 +127,12 @@ export function createInbox(nara: ServiceContext, deps: InboxDeps): MailInbox {
   const fetching = createBackgroundTask(nara, () => fetchAll().finally(acknowledge));
 
   return {
+    /** Fetches the waiting mail. Failures are retried in the background. */
     fetch: fetching.run,
-    receiveDirect: (sealed) => receive(sealed, msOf(nara.clock.nowNs())).finally(acknowledge),
-    stop() {
+    /** Resolves with false if the mail could not be processed now. */
+    receiveDirect: (sealed: string): Promise<boolean> =>
+      receive(sealed, msOf(nara.clock.nowNs())).finally(acknowledge),
+    stop(): void {
       fetching.stop();
       acknowledging.stop();
     },

@@ -27,16 +27,9 @@ import type { NaraCard } from "./mail.ts";
  */
 export type PostOfficeState = "open" | "full" | "unreachable" | "none";
 
-export interface Mailbox {
-  /** Sends the list if it has changed. Failures are retried in the background. */
-  update(): Promise<PostOfficeState>;
-  /** The server may have lost the list, so the next update sends it again. */
-  invalidate(): void;
-  state(): PostOfficeState;
-  stop(): void;
-}
+export type Mailbox = ReturnType<typeof createMailbox>;
 
-export function createMailbox(nara: ServiceContext, sync: Sync, myCard: () => NaraCard): Mailbox {
+export function createMailbox(nara: ServiceContext, sync: Sync, myCard: () => NaraCard) {
   const { userData, server } = nara;
   let lastResult: Exclude<PostOfficeState, "none"> = "open";
   let sentJson: string | undefined;
@@ -88,8 +81,10 @@ export function createMailbox(nara: ServiceContext, sync: Sync, myCard: () => Na
     ];
 
   return {
-    update: () => task.run().then(state),
-    invalidate() {
+    /** Sends the list if it has changed. Failures are retried in the background. */
+    update: (): Promise<PostOfficeState> => task.run().then(state),
+    /** The server may have lost the list, so the next update sends it again. */
+    invalidate(): void {
       sentJson = undefined;
     },
     state,

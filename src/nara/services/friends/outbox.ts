@@ -29,17 +29,6 @@ import { ticketOf } from "./invitation.ts";
 import { directMail, type Mail, type NaraCard, newToken, noticeOf, toWireContent } from "./mail.ts";
 import type { Mailbox } from "./mailbox.ts";
 
-export interface MailOutbox {
-  /** Sends everything that is due. Failures are retried in the background. */
-  flush(): Promise<unknown>;
-  sendReceipt(friendKey: string, messageId: string): void;
-  /** Sends a friend request once: directly to a neighbour who responds, and otherwise through the server. */
-  sendRequest(to: Recipient, content: Mail["content"]): Promise<"sent" | "full" | "unreachable">;
-  heardFrom(friendKey: string): void;
-  reconnected(): void;
-  stop(): void;
-}
-
 export interface OutboxDeps {
   readonly mailbox: Mailbox;
   readonly conversations: Conversations;
@@ -64,7 +53,9 @@ const directTimeoutMs = 5000;
 /** This many ids fit into the size of one letter. */
 const idsPerReceipt = 200;
 
-export function createOutbox(nara: ServiceContext, deps: OutboxDeps): MailOutbox {
+export type MailOutbox = ReturnType<typeof createOutbox>;
+
+export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
   const { userData, server, clock } = nara;
   const { mailbox, conversations } = deps;
   /** The last attempt for each undelivered message, by id. */
@@ -216,13 +207,15 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps): MailOutbox
   };
 
   return {
+    /** Sends everything that is due. Failures are retried in the background. */
     flush: task.run,
-    sendReceipt(friendKey, messageId) {
+    sendReceipt(friendKey: string, messageId: string): void {
       owedReceipts.set(friendKey, (owedReceipts.get(friendKey) ?? new Set()).add(messageId));
       void task.run();
     },
+    /** Sends a friend request once: directly to a neighbour who responds, and otherwise through the server. */
     sendRequest,
-    heardFrom(key) {
+    heardFrom(key: string): void {
       forgetAttempts(({ friendKey, result }) => friendKey === key && result !== "sent");
       // Mail often arrives in bursts, and the receipts for some of these messages may be among it.
       if (conversations.with(key).undelivered.size > 0) nara.after(1000, task.run);

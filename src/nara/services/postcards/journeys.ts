@@ -51,37 +51,9 @@ export interface StartedJourney {
   readonly sinceMs: number;
 }
 
-export interface Journeys {
-  /** Remembers a new postcard of this nara. Only remembered postcards can come home. */
-  start(card: Postcard, nowMs: number): void;
-  /** Forgets a postcard that no other nara has accepted. */
-  forget(id: string): void;
-  /**
-   * Checks a received postcard before its chain is verified. Undefined if it is accepted.
-   *
-   * @param sender the nara that has sent the request with the postcard
-   */
-  whyNotTaken(card: Postcard, sender: string): string | undefined;
-  /** Remembers a postcard of another nara, which this one has signed. */
-  addPending(journey: PendingJourney): void;
-  /** Remembers a postcard of this nara that has come home. */
-  complete(card: Postcard): void;
-  /**
-   * Ends the journey that a notice names.
-   *
-   * @returns its author; undefined if the author is unproven or the journey is unknown
-   */
-  endPending(notice: JourneyNotice): string | undefined;
-  /** Forgets the journeys of others that were received too long ago, and returns them. */
-  removeExpired(nowMs: number): readonly PendingJourney[];
-  isPending(id: string): boolean;
-  /** The postcards of this nara that have not come home, oldest first. */
-  underWay(): readonly StartedJourney[];
-  /** The postcards that came home, the latest first. */
-  gallery(): readonly Postcard[];
-}
+export type Journeys = ReturnType<typeof createJourneys>;
 
-export function createJourneys(me: string): Journeys {
+export function createJourneys(me: string) {
   const started = new BoundedMap<string, StartedJourney>(maxStarted);
   const pending = new Map<string, PendingJourney>();
   let home: readonly Postcard[] = [];
@@ -93,9 +65,17 @@ export function createJourneys(me: string): Journeys {
   };
 
   return {
-    start: (card, nowMs) => started.set(card.id, { card, sinceMs: nowMs }),
-    forget: (id) => void started.delete(id),
-    whyNotTaken(card, sender) {
+    /** Remembers a new postcard of this nara. Only remembered postcards can come home. */
+    start: (card: Postcard, nowMs: number) =>
+      started.set(card.id, { card, sinceMs: nowMs }),
+    /** Forgets a postcard that no other nara has accepted. */
+    forget: (id: string) => void started.delete(id),
+    /**
+     * Checks a received postcard before its chain is verified. Undefined if it is accepted.
+     *
+     * @param sender the nara that has sent the request with the postcard
+     */
+    whyNotTaken(card: Postcard, sender: string): string | undefined {
       const invalid = whyInvalid(card);
       if (invalid !== undefined) return invalid;
       if ((hopsOf(card).at(-1)?.nara ?? card.originator) !== sender) {
@@ -107,26 +87,36 @@ export function createJourneys(me: string): Journeys {
       if (pending.has(card.id) || hasVisited(card, me)) return "this postcard came by before";
       return pending.size < maxPending ? undefined : "too many postcards are under way";
     },
-    addPending: (journey) => void pending.set(journey.id, journey),
-    complete(card) {
+    /** Remembers a postcard of another nara, which this one has signed. */
+    addPending: (journey: PendingJourney) => void pending.set(journey.id, journey),
+    /** Remembers a postcard of this nara that has come home. */
+    complete(card: Postcard): void {
       started.delete(card.id);
       home = [card, ...home].slice(0, keptJourneys);
     },
-    endPending({ journey_id }) {
+    /**
+     * Ends the journey that a notice names.
+     *
+     * @returns its author; undefined if the author is unproven or the journey is unknown
+     */
+    endPending({ journey_id }: JourneyNotice): string | undefined {
       const journey = pending.get(journey_id);
       pending.delete(journey_id);
       return journey?.author;
     },
-    removeExpired(nowMs) {
+    /** Forgets the journeys of others that were received too long ago, and returns them. */
+    removeExpired(nowMs: number): readonly PendingJourney[] {
       const over = [...pending.values()].filter(
         ({ sinceMs }) => nowMs - sinceMs > journeyTimeoutMs,
       );
       for (const { id } of over) pending.delete(id);
       return over;
     },
-    isPending: (id) => pending.has(id),
-    underWay: () => [...started.values()],
-    gallery: () => home,
+    isPending: (id: string) => pending.has(id),
+    /** The postcards of this nara that have not come home, oldest first. */
+    underWay: (): readonly StartedJourney[] => [...started.values()],
+    /** The postcards that came home, the latest first. */
+    gallery: (): readonly Postcard[] => home,
   };
 }
 

@@ -76,32 +76,6 @@ export interface PostcardHop {
   readonly signature: string;
 }
 
-/**
- * Remembers what the sender knows about its own postcards: when they were sent and came home, who
- * took them first, and who reported having seen one. Nobody knows where a postcard is before it
- * comes home.
- */
-export interface PostcardHistory {
-  sent(id: string, atMs: number): void;
-  taken(id: string, by: string): void;
-  cameHome(id: string, atMs: number): void;
-  /**
-   * Another nara has reported a postcard of this one, but not which one. So the report is only used
-   * while a single postcard is under way.
-   *
-   * @returns whether the view has changed
-   */
-  addSighting(by: string, atMs: number, nowMs: number): boolean;
-  /** Marks postcards as lost that are under way for too long. @returns whether there was one */
-  markLost(nowMs: number): boolean;
-  /** This nara has sent on a postcard of another one. A card that nobody answers for is only counted. */
-  carried(card: Postcard, from: Accountable | undefined, atMs: number): void;
-  /** The owner has answered a carried postcard with a stamp. */
-  markAnswered(id: string, stamp: string): void;
-  isHome(id: string): boolean;
-  view(): PostcardsView;
-}
-
 interface PostcardRecord {
   readonly sentAtMs: number;
   /** 0 until it has come home. */
@@ -123,9 +97,12 @@ const maxSightings = 20;
 /** Postcards of others that can still be read. */
 const maxCarried = 20;
 
-export function createPostcardHistory(
-  journeys: Pick<Journeys, "underWay" | "gallery">,
-): PostcardHistory {
+/**
+ * Remembers what the sender knows about its own postcards: when they were sent and came home, who
+ * took them first, and who reported having seen one. Nobody knows where a postcard is before it
+ * comes home.
+ */
+export function createPostcardHistory(journeys: Pick<Journeys, "underWay" | "gallery">) {
   const records = new Map<string, PostcardRecord>();
   let carriedCount = 0;
   let carriedCards: readonly CarriedPostcard[] = [];
@@ -143,13 +120,19 @@ export function createPostcardHistory(
   };
 
   return {
-    sent(id, atMs) {
+    sent(id: string, atMs: number): void {
       forgetOld();
       records.set(id, { ...newRecord, sentAtMs: atMs });
     },
-    taken: (id, takenBy) => update(id, { takenBy }),
-    cameHome: (id, homeAtMs) => update(id, { homeAtMs, isLost: false }),
-    addSighting(by, atMs, nowMs) {
+    taken: (id: string, takenBy: string) => update(id, { takenBy }),
+    cameHome: (id: string, homeAtMs: number) => update(id, { homeAtMs, isLost: false }),
+    /**
+     * Another nara has reported a postcard of this one, but not which one. So the report is only used
+     * while a single postcard is under way.
+     *
+     * @returns whether the view has changed
+     */
+    addSighting(by: string, atMs: number, nowMs: number): boolean {
       const underWay = journeys.underWay().filter(({ card }) => !isOver(recordOf(card.id), nowMs));
       const [only] = underWay;
       if (only === undefined || underWay.length > 1) return false;
@@ -158,7 +141,8 @@ export function createPostcardHistory(
       update(only.card.id, { seenBy: [...seenBy, by] });
       return true;
     },
-    markLost(nowMs) {
+    /** Marks postcards as lost that are under way for too long. @returns whether there was one */
+    markLost(nowMs: number): boolean {
       const lost = journeys.underWay().filter(({ card }) => {
         const record = recordOf(card.id);
         return !record.isLost && isOver(record, nowMs);
@@ -166,7 +150,8 @@ export function createPostcardHistory(
       for (const { card } of lost) update(card.id, { isLost: true });
       return lost.length > 0;
     },
-    carried(carriedCard, from, atMs) {
+    /** This nara has sent on a postcard of another one. A card that nobody answers for is only counted. */
+    carried(carriedCard: Postcard, from: Accountable | undefined, atMs: number): void {
       carriedCount += 1;
       if (from === undefined) return;
       const { id } = carriedCard;
@@ -183,13 +168,14 @@ export function createPostcardHistory(
       const card = { id, from, message, signedCard, atMs, answer: "", hops };
       carriedCards = [card, ...others].slice(0, maxCarried);
     },
-    markAnswered(id, stamp) {
+    /** The owner has answered a carried postcard with a stamp. */
+    markAnswered(id: string, stamp: string): void {
       carriedCards = carriedCards.map((card) =>
         card.id === id ? { ...card, answer: stamp } : card,
       );
     },
-    isHome: (id) => recordOf(id).homeAtMs !== 0,
-    view: () => ({
+    isHome: (id: string) => recordOf(id).homeAtMs !== 0,
+    view: (): PostcardsView => ({
       underWay: journeys
         .underWay()
         .map(({ card }): PostcardUnderWay => {

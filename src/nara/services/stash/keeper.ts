@@ -32,20 +32,6 @@ export interface StoreRefusal {
   readonly reason: DropReason;
 }
 
-export interface Keeper {
-  /** @param owner the verified sender. @returns whether it had no note here before */
-  store(
-    owner: Addressee,
-    payload: StorePayload,
-    nowS: number,
-  ): Outcome<{ isNew: boolean }, StoreRefusal>;
-  of(ownerName: string): KeptNote | undefined;
-  delete(ownerName: string): void;
-  readonly count: number;
-  /** Size of all nonces and ciphertexts. */
-  readonly bytes: number;
-}
-
 /**
  * Largest number of owners (§4). The reference checks `high`, which is the name of no mode. So `hog`
  * keeps only 5 notes.
@@ -61,6 +47,8 @@ export function maxOwners(memoryMode: string): number {
   }
 }
 
+export type Keeper = ReturnType<typeof createKeeper>;
+
 /**
  * Anybody can create keys, so a few invented naras could use up all room. So a full keeper replaces the last
  * added owner of the lowest tier, if that tier is lower than the new owner's.
@@ -68,7 +56,7 @@ export function maxOwners(memoryMode: string): number {
  * @param limit of owners. If it decreases, the stored notes stay, and their owners may still update
  * them
  */
-export function createKeeper(limit: () => number, tierOf: TierOf = () => "new"): Keeper {
+export function createKeeper(limit: () => number, tierOf: TierOf = () => "new") {
   /** By the name of the owner. Its key is pinned for the name, but anybody can claim its id. */
   const notes = new Map<string, KeptNote>();
 
@@ -81,7 +69,12 @@ export function createKeeper(limit: () => number, tierOf: TierOf = () => "new"):
   };
 
   return {
-    store(owner, payload, nowS) {
+    /** @param owner the verified sender. @returns whether it had no note here before */
+    store(
+      owner: Addressee,
+      payload: StorePayload,
+      nowS: number,
+    ): Outcome<{ isNew: boolean }, StoreRefusal> {
       const invalid = whyStoreIsInvalid(payload);
       if (invalid !== undefined) return refuseStore(invalid, "invalid");
       const { nonce, ciphertext, ts } = payload;
@@ -107,11 +100,12 @@ export function createKeeper(limit: () => number, tierOf: TierOf = () => "new"):
       notes.set(owner.name, { ...sealed, owner, ts, storedAtS: nowS });
       return accept({ isNew: before === undefined });
     },
-    of: (ownerName) => notes.get(ownerName),
-    delete: (ownerName) => void notes.delete(ownerName),
+    of: (ownerName: string): KeptNote | undefined => notes.get(ownerName),
+    delete: (ownerName: string) => void notes.delete(ownerName),
     get count() {
       return notes.size;
     },
+    /** Size of all nonces and ciphertexts. */
     get bytes() {
       let sum = 0;
       for (const { nonce, ciphertext } of notes.values()) sum += nonce.length + ciphertext.length;
@@ -124,27 +118,20 @@ const maxFutureS = secondsOf(maxFutureNs);
 
 const refuseStore = (why: string, reason: DropReason) => refuse<StoreRefusal>({ why, reason });
 
-/**
- * Sends a kept note back to its owner, 100–599 ms after the owner's hey_there
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §4, Push). After a restart, the owner knows no keys
- * yet and refuses messages of unknown naras. Then the runtime sends the note again later.
- */
-export interface NoteReturns {
-  /** Sends the note to its owner after a short delay, unless it is being sent already. */
-  push(ownerName: string): Outcome<void>;
-  /** Like `push`. But if the note is being sent already, it is sent again later: the owner may have lost it again. */
-  pushAfterRestart(ownerName: string): void;
-}
-
 const minDelayMs = 100;
 const spreadMs = 500;
 /** After this time, the note was accepted, or the runtime has stopped trying. */
 const returnMs = 45_000;
 
+/**
+ * Sends a kept note back to its owner, 100–599 ms after the owner's hey_there
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §4, Push). After a restart, the owner knows no keys
+ * yet and refuses messages of unknown naras. Then the runtime sends the note again later.
+ */
 export function createNoteReturns(
   nara: Pick<ServiceContext, "random" | "after" | "emit">,
   keeper: Pick<Keeper, "of">,
-): NoteReturns {
+) {
   const openReturns = new Set<string>();
   const restartedAgain = new Set<string>();
 
@@ -169,8 +156,10 @@ export function createNoteReturns(
   };
 
   return {
+    /** Sends the note to its owner after a short delay, unless it is being sent already. */
     push,
-    pushAfterRestart(ownerName) {
+    /** Like `push`. But if the note is being sent already, it is sent again later: the owner may have lost it again. */
+    pushAfterRestart(ownerName: string): void {
       if (openReturns.has(ownerName)) restartedAgain.add(ownerName);
       else push(ownerName);
     },

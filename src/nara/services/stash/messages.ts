@@ -158,27 +158,22 @@ export type ConfidantOutcome<Value> = Outcome<Value> & {
   readonly isDeclined?: boolean;
 };
 
+/** How long to wait for an answer (§4). */
+const answerMs = 30_000;
+
+export type ConfidantClient = ReturnType<typeof createConfidantClient>;
+
 /**
  * Sends requests to confidants: to store the note of this nara, or to send it back. Refusals have
  * the reference's words (docs/reference/protocol/mesh-runtime-checkpoints.md §4).
  */
-export interface ConfidantClient {
-  storeWith(confidant: Addressee, sealed: Sealed): Promise<ConfidantOutcome<void>>;
-  requestFrom(confidant: Addressee): Promise<ConfidantOutcome<ReturnedNote>>;
-}
-
-/** How long to wait for an answer (§4). */
-const answerMs = 30_000;
-
-export function createConfidantClient(
-  nara: Pick<ServiceContext, "me" | "clock" | "call">,
-): ConfidantClient {
+export function createConfidantClient(nara: Pick<ServiceContext, "me" | "clock" | "call">) {
   const { me, clock } = nara;
   /** Times in requests never decrease, even if the clock is set back. */
   let latestS = 0;
 
   return {
-    async storeWith(to, { nonce, ciphertext }) {
+    async storeWith(to: Addressee, { nonce, ciphertext }: Sealed): Promise<ConfidantOutcome<void>> {
       if (to.id === "") return refuse(`store request: ${noTarget}`);
       latestS = Math.max(latestS, secondsOf(clock.nowNs()));
       const payload = { owner_id: me.id, owner: me.name, nonce, ciphertext, ts: latestS };
@@ -189,7 +184,7 @@ export function createConfidantClient(
       return { ...refuse(`store failed: ${ack.reason}`), isDeclined: true };
     },
 
-    async requestFrom(to) {
+    async requestFrom(to: Addressee): Promise<ConfidantOutcome<ReturnedNote>> {
       if (to.id === "") return refuse(`request: ${noTarget}`);
       const payload = { owner_id: me.id, request_id: "" };
       const answer = await nara.call(stashRequest, payload, { to, timeoutMs: answerMs });
