@@ -45,7 +45,6 @@ const naraFilesForPages = [
   "src/nara/identity/names.ts",
   "src/nara/view/view-parts.ts",
   "src/nara/identity/looks.ts",
-  "src/nara/services/friends/limits.ts",
   "src/nara/services/dreams/places.ts",
 ];
 

@@ -6,20 +6,18 @@
 import type { CommandName } from "./host/commands.ts";
 
 export { compareHands, handIcons, hands } from "../nara/base/hands.ts";
-export { minAbsenceMs } from "../nara/base/limits.ts";
+export {
+  maxNoteBytes,
+  maxWaitForFirstReportMs,
+  minAbsenceMs,
+  minCheckpointIntervalS,
+} from "../nara/base/limits.ts";
 export { maxGuides } from "../nara/base/mesh-transport.ts";
-export { nicknameLimit } from "../nara/codec/written-text.ts";
+export { nicknameLimit, postcardLimit } from "../nara/codec/written-text.ts";
 export { jokeKeyOfIndex, stamps } from "../nara/events/social-reasons.ts";
 export { maxMemoryEvents, minMemoryEvents } from "../nara/identity/host.ts";
 export { founderOf, trendNameOf } from "../nara/identity/looks.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";
-export {
-  maxWaitForFirstReportMs,
-  minCheckpointIntervalS,
-} from "../nara/services/checkpoints/waiting-times.ts";
-export { postcardLimit } from "../nara/services/postcards/postcard-text.ts";
-/** UTF-8 bytes of a note. */
-export { maxNoteBytes as longestNoteBytes } from "../nara/services/stash/note-size.ts";
 export { keepsSocial, remembersPostcards } from "../nara/trust/personality-filter.ts";
 export { viewPartOf, withDelta } from "../nara/view/view-parts.ts";
 export type { CommandInputs, CommandName, CommandResults, ReplacedNara } from "./host/commands.ts";

@@ -106,3 +106,20 @@ export const minAbsenceMs = 300_000;
 
 /** A nara teases the same neighbour at most once in this time (docs/reference/protocol/tables/tease-reasons.json). */
 export const teaseCooldownS = 300;
+
+/**
+ * After nearly eight minutes, neighbours have reported when a new nara started, so they can vote. A nara
+ * that knows no such report does not ask earlier, unless it is a resident with enough guides.
+ */
+export const maxWaitForFirstReportMs = 470_000;
+/**
+ * Shortest time between two checkpoints about the same nara. A limit is needed, because checkpoints
+ * are forgotten last. In the reference, an owner has to wait a day.
+ */
+export const minCheckpointIntervalS = 600;
+
+/**
+ * Largest size of a note in UTF-8 bytes. The encrypted note is always small enough to be stored,
+ * even if each byte needs an escape of six characters.
+ */
+export const maxNoteBytes = 8 * 1024;

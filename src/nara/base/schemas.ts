@@ -28,3 +28,7 @@ export function parseJsonAs<Value>(
 /** The content of a sealed box (runtime/airmail.ts), with its sender's signature in base64. */
 export const signedMailSchema = v.object({ text: v.string(), signature: v.string() });
 export type SignedMail = v.InferOutput<typeof signedMailSchema>;
+
+/** A schema for a safe integer. */
+export const wholeNumber = (min = Number.MIN_SAFE_INTEGER, max = Number.MAX_SAFE_INTEGER) =>
+  v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));

@@ -4,6 +4,7 @@
  *
  * Clean a text before it is signed, or when it is shown. Never clean it between signing and verifying.
  */
+import { maxStringBytes } from "../base/limits.ts";
 import { utf8Length } from "./utf8.ts";
 
 export interface TextLimit {
@@ -71,6 +72,15 @@ const forSearch = (text: string): string =>
 
 /** The bytes of a nickname are enough for 32 flags or families. */
 export const nicknameLimit: TextLimit = { characters: 32, bytes: 1024 };
+
+/**
+ * The reference has no limit. With this one, the text fits on the front of a card, and the notice fits in
+ * one message on the plaza.
+ */
+export const postcardLimit: TextLimit = { characters: 280, bytes: maxStringBytes };
+
+/** The bytes are enough for 1,000 characters of any script, or as many flags. */
+export const letterLimit: TextLimit = { characters: 1000, bytes: 8000 };
 
 /** Scripts without spaces end words with a zero width space. Elsewhere it only disguises a nickname. */
 const needlessBreak = /(?<![\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}])\u200b/gu;

@@ -211,7 +211,7 @@ export const listedNaras = (parts: WebApiParts): readonly ListedNara[] => [
   ...(parts.isReadOnly?.() === true ? [] : [ownRecord(parts)]),
 ];
 
-export const listedNara = (name: string, parts: WebApiParts): ListedNara | undefined =>
+const listedNara = (name: string, parts: WebApiParts): ListedNara | undefined =>
   name === parts.me.name ? ownRecord(parts) : parts.neighbour(name);
 
 /**

@@ -97,9 +97,7 @@ const anyObject = map(raw);
  * The answers about the stash for the reference's editor. Only the owner gets them
  * (docs/reference/protocol/ui-and-api.md §b). A note that is not a JSON object is shown as `{"note": …}`.
  */
-export function stashAnswers(
-  parts: Pick<WebApiParts, "neighbour"> & { readonly stash: StashOfWebApi },
-) {
+function stashAnswers(parts: Pick<WebApiParts, "neighbour"> & { readonly stash: StashOfWebApi }) {
   const { stash } = parts;
 
   const confidants = (): string =>

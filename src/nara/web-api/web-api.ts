@@ -109,7 +109,7 @@ export type Stream = ReturnType<typeof createStream>;
 /**
  * The stream of `/events`: new events as server-sent events (docs/reference/protocol/ui-and-api.md §b, SSE).
  */
-export function createStream({ me, clock, ledger }: WebApiParts) {
+function createStream({ me, clock, ledger }: WebApiParts) {
   const listeners = new Set<StreamListener>();
   let stopListening: Cancel = () => {};
 

@@ -21,7 +21,7 @@ import { ed25519 } from "@noble/curves/ed25519.js";
 import * as v from "valibot";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Random } from "../../nara/base/ports.ts";
-import { parseJsonAs } from "../../nara/base/schemas.ts";
+import { parseJsonAs, wholeNumber } from "../../nara/base/schemas.ts";
 import { decodeBase64, encodeBase64 } from "../../nara/codec/base64.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { fromUtf8, utf8, utf8Length } from "../../nara/codec/utf8.ts";
@@ -34,7 +34,6 @@ import {
   handoverUrl,
   parseHandoverFragment,
 } from "../../shared/server-contract.ts";
-import { wholeNumber } from "../base/whole-number.ts";
 import { mergeStoredOutboxes, outboxKey } from "../hosted-nara/outbox.ts";
 import type { Database, DatabaseEntry } from "../storage/database.ts";
 import type { RecoveryCookie } from "../storage/recovery-cookie.ts";

@@ -7,6 +7,7 @@ import * as v from "valibot";
 import { maxDumpBytes } from "../../nara/base/limits.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { wholeNumber } from "../../nara/base/schemas.ts";
 import { auraOf } from "../../nara/identity/aura.ts";
 import {
   type Identity,
@@ -19,7 +20,6 @@ import { checkedCommands, command, shortText } from "../../nara/runtime/service-
 import type { ServiceCommands } from "../../nara/services/service-list.ts";
 import { parseSnapshot } from "../../nara/services/user-data/backup.ts";
 import type { MemoryQuery, NaraLooks } from "../../nara/view/view.ts";
-import { wholeNumber } from "../base/whole-number.ts";
 import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
 import { exportEvents, importEvents } from "../storage/event-files.ts";
 import { settingChange } from "../storage/settings.ts";

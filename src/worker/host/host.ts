@@ -19,10 +19,10 @@ import type { ServerTime } from "../../adapters/server-time.ts";
 import { type Language, textsByLanguage } from "../../locales/languages.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import { wholeNumber } from "../../nara/base/schemas.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
 import { shortText } from "../../nara/runtime/service-api.ts";
 import { mergeDeltas, type NaraViewDelta } from "../../nara/view/view-parts.ts";
-import { wholeNumber } from "../base/whole-number.ts";
 import {
   buildId,
   type HostState,
@@ -308,7 +308,7 @@ const pausePerWork = 200;
  * Gives the pages copies of the nara's life and memories while there are several pages. If the host ends
  * without notice, the next one gets a copy from a page and continues the nara (docs/explanation/hosts.md).
  */
-export function createNaraCopies({ clock, runner, receivers }: NaraCopiesParts): {
+function createNaraCopies({ clock, runner, receivers }: NaraCopiesParts): {
   /** To be called after a page said hello. @param copy the one that the page has */
   receiveHello(page: PagePort, copy: NaraCopy | undefined): void;
 } {

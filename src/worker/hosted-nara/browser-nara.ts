@@ -155,7 +155,7 @@ const pingTimeoutMs = 4000;
  * during a sleep, and then counts as open for up to 45 s. So the plaza must answer a ping.
  * The nara must use the returned plaza.
  */
-export function watchReachability(plaza: Plaza, clock: Pick<Clock, "after">) {
+function watchReachability(plaza: Plaza, clock: Pick<Clock, "after">) {
   let link: PlazaLink | undefined;
   return {
     plaza: {

@@ -20,7 +20,7 @@ import type { CurrentTexts } from "../../nara/base/texts.ts";
 import { cleanText } from "../../nara/codec/written-text.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { Nara } from "../../nara/nara.ts";
-import { whyInvalidMessage } from "../../nara/services/postcards/postcard-text.ts";
+import { whyInvalidMessage } from "../../nara/services/postcards/journeys.ts";
 import type { KeyValues } from "../storage/database.ts";
 
 export interface KeptPostcard {

@@ -114,7 +114,7 @@ export function openWorker(
 }
 
 /** Undefined where there are no Web Locks. */
-export const choosePageLocks = (): Locks | undefined =>
+const choosePageLocks = (): Locks | undefined =>
   navigator.locks === undefined || isStorageForbidden()
     ? undefined
     : createWebLocks(navigator.locks);

@@ -7,6 +7,7 @@
 
 import * as v from "valibot";
 import { maxStringBytes } from "../../nara/base/limits.ts";
+import { wholeNumber } from "../../nara/base/schemas.ts";
 import {
   type MemoryProfile,
   maxMemoryEvents,
@@ -15,9 +16,8 @@ import {
   minMemoryEvents,
 } from "../../nara/identity/host.ts";
 import { type TransportChoice, transportChoices } from "../../nara/mesh/transport-mode.ts";
-import { wholeNumber } from "../base/whole-number.ts";
 
-export const memoryChoice = v.object({
+const memoryChoice = v.object({
   /** `auto`: depends on the memory of the device. */
   mode: v.picklist(["auto", "short", "medium", "hog", "custom"]),
   /** The most events in mode `custom`. The other modes ignore it. */

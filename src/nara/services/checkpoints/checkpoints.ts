@@ -9,6 +9,7 @@
  * - It neither proposes nor votes while its figures may be out of date.
  */
 import type { DropReason } from "../../base/drops.ts";
+import { minCheckpointIntervalS } from "../../base/limits.ts";
 import { nsPerS } from "../../base/nanoseconds.ts";
 import { isTrustedTier, trustTiers } from "../../base/tiers.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
@@ -21,7 +22,6 @@ import { type AnswerView, answerView, type CheckpointsView } from "./checkpoints
 import { type Figures, type Proposal, proposal, vote, voteWindowS } from "./messages.ts";
 import { createProposer } from "./proposer.ts";
 import { voteOn } from "./voting.ts";
-import { minCheckpointIntervalS } from "./waiting-times.ts";
 
 /** Longest wait before a vote, so that not all naras vote at the same time (§5). */
 const voteJitterMs = 3000;

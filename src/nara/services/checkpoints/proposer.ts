@@ -15,6 +15,7 @@
  */
 
 import type { DropReason } from "../../base/drops.ts";
+import { minCheckpointIntervalS } from "../../base/limits.ts";
 import { nsPerS } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Texts } from "../../base/texts.ts";
@@ -34,7 +35,6 @@ import {
   voteWindowS,
 } from "./messages.ts";
 import { findAgreement, trimmedMeans, votesNeeded } from "./voting.ts";
-import { minCheckpointIntervalS } from "./waiting-times.ts";
 
 export interface ProposerParts {
   readonly schedule: CheckpointSchedule;

@@ -1,4 +1,5 @@
 /** The commands with which two users become friends. */
+
 import * as v from "valibot";
 import { msOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
@@ -11,11 +12,15 @@ import {
   deleteRequestFrom,
   findFriend,
   friendships,
+  invitationLastsMs,
   invitations,
   isBlocked,
   listFriends,
   listOpenInvitations,
+  maxFriends,
+  maxInvitations,
   profiles,
+  requestLastsMs,
   verifyCard,
 } from "./contacts.ts";
 import { type Conversations, messageRecordId, messages } from "./conversations.ts";
@@ -27,7 +32,6 @@ import {
   parseFullCode,
   ticketOf,
 } from "./invitation.ts";
-import { invitationLastsMs, maxFriends, maxInvitations, requestLastsMs } from "./limits.ts";
 import { type NaraCard, newToken } from "./mail.ts";
 import type { Mailbox } from "./mailbox.ts";
 import type { MailOutbox } from "./outbox.ts";

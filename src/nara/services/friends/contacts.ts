@@ -3,6 +3,7 @@
  * independently are separate records. For example, new mail updates `profiles` but not `friendships`,
  * so it cannot bring back a friend who was removed on another device.
  */
+
 import * as v from "valibot";
 import { keySchema, timeSchema, tokenSchema } from "../../base/schemas.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
@@ -10,6 +11,17 @@ import { collection } from "../../user-data/records.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
 import { type Invitation, invitationSchema } from "./invitation.ts";
 import { cardSchema, type NaraCard } from "./mail.ts";
+
+export const maxFriends = 100;
+/** Invitations that have not expired. */
+export const maxInvitations = 20;
+/** Requests of other naras that wait for an answer. The oldest make room. */
+export const maxRequests = 20;
+export const maxBlocked = 500;
+
+export const invitationLastsMs = 7 * 86_400_000;
+/** As long as the server stores mail for a recipient who is away. */
+export const requestLastsMs = 30 * 86_400_000;
 
 const friendSchema = v.object({
   card: cardSchema,

@@ -136,7 +136,12 @@ export function indexConversations(userData: UserData) {
     /** The current value of the Lamport clock. */
     sequenceOf,
     /** Adds my next message. @param after a sequence that is part of the same transaction */
-    append(transaction: Transaction, friendKey: string, { id, ...draft }: Omit<FriendMessage, "sequence" | "isMine">, after = 0): FriendMessage {
+    append(
+      transaction: Transaction,
+      friendKey: string,
+      { id, ...draft }: Omit<FriendMessage, "sequence" | "isMine">,
+      after = 0,
+    ): FriendMessage {
       const sequence = Math.min(Math.max(sequenceOf(friendKey), after) + 1, maxSequence);
       const message = { ...draft, sequence, isMine: true };
       transaction.set(messages, messageRecordId(friendKey, id), message);

@@ -10,7 +10,7 @@ import { msOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { keySchema } from "../../base/schemas.ts";
-import { cleanText, excessCharacters, isBlank } from "../../codec/written-text.ts";
+import { cleanText, excessCharacters, isBlank, letterLimit } from "../../codec/written-text.ts";
 import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
 import { type DreamPicture, dreamPictureSchema } from "../../user-data/dream-picture.ts";
@@ -25,6 +25,7 @@ import {
   findFriend,
   friendships,
   isBlocked,
+  maxBlocked,
   profiles,
   readPats,
   receivedPats,
@@ -42,7 +43,6 @@ import {
 import { followFarFriends } from "./far-friends.ts";
 import { conversationView, friendsView, type MomentView, momentOf } from "./friends-view.ts";
 import { createInbox } from "./inbox.ts";
-import { letterLimit, maxBlocked } from "./limits.ts";
 import { cardSchema, directMail, type MessageContent, type NaraCard, newToken } from "./mail.ts";
 import { createMailbox } from "./mailbox.ts";
 import { createOutbox } from "./outbox.ts";

@@ -22,6 +22,8 @@ import {
   isBlocked,
   listFriends,
   listRequests,
+  maxFriends,
+  maxRequests,
   profiles,
   redemptions,
   verifyCard,
@@ -33,7 +35,6 @@ import {
   messages,
   sequenceFloors,
 } from "./conversations.ts";
-import { maxFriends, maxRequests } from "./limits.ts";
 import { type Mail, parseMail } from "./mail.ts";
 import type { Mailbox } from "./mailbox.ts";
 

@@ -7,11 +7,10 @@ import { keySchema, parseJsonAs, timeSchema, tokenSchema } from "../../base/sche
 import { apiLimits, type Notice } from "../../base/server-api.ts";
 import { struct, text } from "../../codec/go-types.ts";
 import { plazaLimits } from "../../codec/json-reader.ts";
-import { cleanNickname, cleanText, cutText } from "../../codec/written-text.ts";
+import { cleanNickname, cleanText, cutText, letterLimit } from "../../codec/written-text.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import { meshRequest } from "../../runtime/message-patterns.ts";
 import { dreamPictureSchema } from "../../user-data/dream-picture.ts";
-import { letterLimit } from "./limits.ts";
 
 export const newToken = (random: Random): string => bytesToHex(random.bytes(16));
 

@@ -9,7 +9,9 @@ import { maxFieldBytes, maxPostcardHops, maxStringBytes } from "../../base/limit
 import { nsPerS } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Crypto, KeyPair } from "../../base/ports.ts";
+import type { Texts } from "../../base/texts.ts";
 import { utf8Length } from "../../codec/utf8.ts";
+import { cleanText, excessCharacters, isBlank, postcardLimit } from "../../codec/written-text.ts";
 import type { SocialPayload } from "../../events/social.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import type { Postcard } from "../../mesh/protocol.ts";
@@ -66,8 +68,7 @@ export function createJourneys(me: string) {
 
   return {
     /** Remembers a new postcard of this nara. Only remembered postcards can come home. */
-    start: (card: Postcard, nowMs: number) =>
-      started.set(card.id, { card, sinceMs: nowMs }),
+    start: (card: Postcard, nowMs: number) => started.set(card.id, { card, sinceMs: nowMs }),
     /** Forgets a postcard that no other nara has accepted. */
     forget: (id: string) => void started.delete(id),
     /**
@@ -188,4 +189,11 @@ export async function receivePostcard(
   if (isHome) journeys.complete(signed);
   else journeys.addPending({ id: card.id, author, sinceMs: parts.monotonicMs() });
   return accept({ card: signed, isHome });
+}
+
+/** A sentence for the writer if the text is invalid, else undefined. */
+export function whyInvalidMessage(message: string, { refusals }: Texts): string | undefined {
+  if (isBlank(cleanText(message))) return refusals.emptyPostcard;
+  const over = excessCharacters(cleanText(message), postcardLimit);
+  return over === 0 ? undefined : refusals.longPostcard(postcardLimit.characters, over);
 }

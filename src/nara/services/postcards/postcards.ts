@@ -42,9 +42,9 @@ import {
   journeyPayload,
   journeySweepMs,
   receivePostcard,
+  whyInvalidMessage,
 } from "./journeys.ts";
 import { journeyComplete, noticeOf } from "./notice.ts";
-import { whyInvalidMessage } from "./postcard-text.ts";
 import { type Accountable, createPostcardHistory } from "./postcards-view.ts";
 import {
   type CarrierCandidate,

@@ -6,6 +6,7 @@
  * Invariant: the newest copy wins. Every copy passes `withCopy` (note.ts), wherever it comes from.
  */
 
+import { maxNoteBytes } from "../../base/limits.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
@@ -38,7 +39,6 @@ import {
   wantedConfidants,
   whyNotFound,
 } from "./note-plan.ts";
-import { maxNoteBytes } from "./note-size.ts";
 
 export interface OwnNoteParts {
   readonly nara: Pick<

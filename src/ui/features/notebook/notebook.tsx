@@ -1,7 +1,7 @@
 /** A dialog with one private note, stored encrypted on the device and by confidants, and the list of confidants. */
 
 import { createEffect, createSignal, For, on, Show, untrack } from "solid-js";
-import { longestNoteBytes } from "../../../worker/protocol.ts";
+import { maxNoteBytes } from "../../../worker/protocol.ts";
 import { isCutOff } from "../../base/connection-status.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
@@ -24,7 +24,7 @@ export const Notebook = () => {
   const answer = createAnswer();
   const shownText = (): string => draft()?.text ?? savedText();
   const isChanged = (): boolean => shownText() !== savedText();
-  const excess = (): number => excessBytes(shownText(), longestNoteBytes);
+  const excess = (): number => excessBytes(shownText(), maxNoteBytes);
   const edit = (text: string): void => {
     setDraft(text === savedText() ? undefined : { text, basedOn: savedText() });
     answer.show("");

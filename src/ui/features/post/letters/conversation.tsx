@@ -1,8 +1,12 @@
 /** The sheet for writing to one friend: who it is, the letters and games so far, and the composer. */
 
 import { createMemo, createSignal, Show } from "solid-js";
-import { charactersOf, cleanText, excessCharacters } from "../../../../nara/codec/written-text.ts";
-import { letterLimit } from "../../../../nara/services/friends/limits.ts";
+import {
+  charactersOf,
+  cleanText,
+  excessCharacters,
+  letterLimit,
+} from "../../../../nara/codec/written-text.ts";
 import type { FriendView } from "../../../../nara/view/view.ts";
 import { isCutOff, isFriendAwake } from "../../../base/connection-status.ts";
 import { findFriend, relationTo, useFriendName, useNameOf } from "../../../base/friend-names.ts";
