@@ -376,8 +376,10 @@ export function createNaraRunner(parts: NaraRunnerParts) {
     );
   };
 
-  const changeIdentity: NaraRunner["changeIdentity"] = async (next, options = {}) => {
-    const { continuation, discardsNewborn } = options;
+  const changeIdentity = async (
+    next: Identity,
+    { continuation, discardsNewborn }: ChangeIdentityOptions = {},
+  ): Promise<Outcome<void>> => {
     const stopsBefore = stops;
     const old = phase;
     if (old.is === "stopped" || old.is === "elsewhere") return refuse(whyNoNara(old, texts()));

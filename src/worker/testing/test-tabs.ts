@@ -59,7 +59,7 @@ export function createTestTabs(
     };
   };
 
-  /** As in open-worker.ts. */
+  /** As in connect.ts. */
   const openPort: TestTabs["openPort"] = (takesLead) =>
     hasWebLocks
       ? openLeadingTabWorker({

@@ -86,7 +86,7 @@ export function indexConversations(userData: UserData) {
     return conversation;
   };
 
-  const stateOf: Conversations["stateOf"] = (friendKey, { id, isMine }) =>
+  const stateOf = (friendKey: string, { id, isMine }: FriendMessage): MailState =>
     userData.get(messageStates, messageRecordId(friendKey, id)) ?? (isMine ? "pending" : "unread");
 
   const indexStates = (friendKey: string, ids: readonly string[]): void => {

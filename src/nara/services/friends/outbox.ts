@@ -98,7 +98,10 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
       .neighbours()
       .some(({ name, status }) => name === to.name && status.flair.includes(browserBadge));
 
-  const sendRequest: MailOutbox["sendRequest"] = async (to, content) => {
+  const sendRequest = async (
+    to: Recipient,
+    content: Mail["content"],
+  ): Promise<"sent" | "full" | "unreachable"> => {
     const mail = compose(to.key, content);
     if (isOnlineHere(nara, to) && isInBrowser(to) && (await callDirectly(to, mail))) return "sent";
     const sealed = await seal(to.key, mail);
