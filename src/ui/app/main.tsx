@@ -7,9 +7,9 @@ import { ownWorker } from "../../worker/base/worker-names.ts";
 import { connectToHost } from "../../worker/page/connect.ts";
 import { createInstaller, isInAppBrowser, isIosApp } from "../base/installer.ts";
 import { readLastLooks } from "../base/known-looks.ts";
+import { isSignInAddress } from "../base/navigation.tsx";
 import { preferredLanguage, translateDocument } from "../base/page-context.ts";
 import { createPageValues } from "../base/page-values.ts";
-import { isSignInAddress } from "../features/devices/sign-in-link.ts";
 import { leaveRetiredOrigin, startHandoverPage } from "../features/handover/handover-hooks.tsx";
 import { App } from "./app.tsx";
 

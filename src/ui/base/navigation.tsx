@@ -17,6 +17,27 @@ export const homeHref = isBehindHash ? "#/" : `${basePath}/`;
 export const linkTo = (address: string): string =>
   new URL(isBehindHash ? `#${address}` : basePath + address, location.href).href;
 
+/**
+ * A link that signs in with a link code or a recovery key.
+ *
+ * @param view `keep` if the nara is the guest of a website
+ */
+export const linkWithSecret = (view: "signIn" | "keep", secret: string): string =>
+  `${linkTo(addressOf(view))}#${secret.replaceAll(" ", "")}`;
+
+const currentAddress = (): string =>
+  isBehindHash ? location.hash.slice(1) : location.pathname.slice(basePath.length);
+
+/** Whether the user opened this page to keep the guest of a website. */
+export const isKeepAddress = (): boolean => currentAddress() === addressOf("keep");
+
+/** Whether the user opened this page for a nara that exists already. */
+export const isSignInAddress = (): boolean =>
+  currentAddress() === addressOf("signIn") || isKeepAddress();
+
+export const hasSecretInAddress = (): boolean =>
+  !isBehindHash && isSignInAddress() && location.hash !== "";
+
 interface LinkProps {
   readonly view: ViewName;
   /** What the view is about: a name, an id or a tab. */

@@ -7,7 +7,7 @@ import { useTexts } from "../../base/page-context.ts";
 import { Answer, type CommandAnswer } from "../../components/answer.tsx";
 import { TextField } from "../../components/controls.tsx";
 import { CopyButton } from "../../components/share.tsx";
-import { parseLinkCode } from "./sign-in-link.ts";
+import { parseLinkCode } from "./link-code.ts";
 import "./devices.css";
 
 interface EnterOrShowCodeProps {

@@ -8,11 +8,12 @@ import { createResource, createSignal, onCleanup, onMount, Show } from "solid-js
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { Outcome } from "../../../nara/base/outcome.ts";
 import type { NaraClient } from "../../base/nara-client.ts";
+import { linkWithSecret } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { CodeForm, EnterOrShowCode, ShownCode } from "./codes.tsx";
-import { linkWithSecret, newLinkCode, sendSoul } from "./sign-in-link.ts";
+import { newLinkCode, sendSoul } from "./link-code.ts";
 
 /** Whether the server keeps a copy of the user data, or will once there is any. */
 export const canSync = ({ view: { sync } }: NaraClient): boolean =>

@@ -29,14 +29,14 @@ export const largestSoulFileBytes = 64 * 2 ** 20;
 
 export const soulFileName = (name: string): string => `${name}.soul.txt`;
 
-export interface Backup {
+export interface BackupFile {
   readonly soul: string;
   /** "" stands for the name that the soul generates. */
   readonly name: string;
   readonly userData?: string | undefined;
 }
 
-export const readSoulFile = (fileName: string, text: string): Backup => ({
+export const readSoulFile = (fileName: string, text: string): BackupFile => ({
   soul: text.trim().split(/\s/, 1)[0] ?? "",
   userData: text.trim().replace(/^\S*\s*/, "") || undefined,
   // Browsers add " (1)" to a second download.

@@ -13,7 +13,7 @@ import { TextField } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { FriendsStayWarning, NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
 import {
-  type Backup,
+  type BackupFile,
   fetchReplacedNaras,
   largestSoulFileBytes,
   readSoulFile,
@@ -30,10 +30,10 @@ interface ImportSoulProps {
 export const ImportSoul = (props: ImportSoulProps) => {
   const page = usePage();
   const texts = useTexts("backup");
-  const [entered, setEntered] = createSignal<Backup>({ soul: "", name: "" });
+  const [entered, setEntered] = createSignal<BackupFile>({ soul: "", name: "" });
   const [found, setFound] = createSignal<CommandResults["inspectSoul"]>();
   const answer = createAnswer();
-  const edit = (some: Partial<Backup>): void => {
+  const edit = (some: Partial<BackupFile>): void => {
     setEntered({ ...entered(), ...some });
     setFound(undefined);
   };

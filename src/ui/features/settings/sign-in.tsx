@@ -4,17 +4,14 @@ import type { Outcome } from "../../../nara/base/outcome.ts";
 import { hasServer } from "../../../worker/base/own-server.ts";
 import { isEmptyNewborn } from "../../../worker/protocol.ts";
 import { addressOfFrame, followNews } from "../../base/embedding.ts";
-import { useViews } from "../../base/navigation.tsx";
+import { hasSecretInAddress, isKeepAddress, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, type CommandAnswer, createAnswer } from "../../components/answer.tsx";
 import { Fold, GuardedButton, TextField } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { CodeForm, EnterOrShowCode, ShownCode } from "../devices/codes.tsx";
-import { canUsePasskeys, readPasskey } from "../devices/recovery-options.tsx";
 import {
-  hasSecretInAddress,
-  isKeepAddress,
   newLinkCode,
   parseLinkCode,
   parseRecoveryKey,
@@ -22,7 +19,8 @@ import {
   recoverSoul,
   takeSecretFromAddress,
   type UnwrappedNara,
-} from "../devices/sign-in-link.ts";
+} from "../devices/link-code.ts";
+import { canUsePasskeys, readPasskey } from "../devices/recovery-options.tsx";
 import { FriendsStayWarning, NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
 import { ImportSoul } from "./replace-nara.tsx";
 

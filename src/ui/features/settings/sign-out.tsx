@@ -2,12 +2,12 @@
 import { createResource, createSignal, Show } from "solid-js";
 import type { Outcome } from "../../../nara/base/outcome.ts";
 import { shortName } from "../../../shared/short-name.ts";
+import { linkWithSecret } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Toggle } from "../../components/controls.tsx";
 import { ShownCode } from "../devices/codes.tsx";
 import { canSync } from "../devices/recovery-options.tsx";
-import { linkWithSecret } from "../devices/sign-in-link.ts";
 import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
 import { fetchReplacedNaras, saveBackup } from "./backups.ts";
 

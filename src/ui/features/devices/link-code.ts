@@ -9,30 +9,11 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { Outcome } from "../../../nara/base/outcome.ts";
-import { addressOf } from "../../../shared/addresses.ts";
 import { erasedMarker } from "../../../shared/server-contract.ts";
 import { fetchText, type TextResponse } from "../../../worker/base/own-server.ts";
 import { waitForPendingUpdate } from "../../../worker/page/app-updates.ts";
 import type { CommandResults } from "../../../worker/protocol.ts";
-import { basePath, isBehindHash, linkTo } from "../../base/navigation.tsx";
 import type { PageContext } from "../../base/page-context.ts";
-
-/** @param view `keep` if the nara is the guest of a website */
-export const linkWithSecret = (view: "signIn" | "keep", secret: string): string =>
-  `${linkTo(addressOf(view))}#${secret.replaceAll(" ", "")}`;
-
-const currentAddress = (): string =>
-  isBehindHash ? location.hash.slice(1) : location.pathname.slice(basePath.length);
-
-/** Whether the user opened this page to keep the guest of a website. */
-export const isKeepAddress = (): boolean => currentAddress() === addressOf("keep");
-
-/** Whether the user opened this page for a nara that exists already. */
-export const isSignInAddress = (): boolean =>
-  currentAddress() === addressOf("signIn") || isKeepAddress();
-
-export const hasSecretInAddress = (): boolean =>
-  !isBehindHash && isSignInAddress() && location.hash !== "";
 
 /**
  * Returns the fragment, and removes it from the address bar and the tab's history. A link code works only

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { newLinkCode, parseLinkCode } from "./sign-in-link.ts";
+import { newLinkCode, parseLinkCode } from "./link-code.ts";
 
 test("a code is accepted in lower case, and at the end of a link", () => {
   const code = newLinkCode();
