@@ -15,6 +15,7 @@
 import type { IncomingHttpHeaders } from "node:http";
 import { isIP } from "node:net";
 import { hostname, type NetworkInterfaceInfo, networkInterfaces } from "node:os";
+import { rememberResults } from "../../nara/base/bounded-map.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { ServerContext } from "../base/context.ts";
 import { parseAuthority } from "../base/network-address.ts";
@@ -75,13 +76,15 @@ export function createRequestRules(deps: RequestRulesDeps) {
     });
   };
 
+  /** Every request has a `Host`, and the URL parser is slow. */
+  const readCachedHost = rememberResults(256, (host: string) => readHost(host));
   /** @param isAnswerPublic every website may read the answer anyway */
   const refusalOfHost = (
     headers: IncomingHttpHeaders,
     isAnswerPublic = false,
   ): RequestRefusal | undefined => {
     const { host = "" } = headers;
-    const called = readHost(host);
+    const called = readCachedHost(host);
     if (called === undefined) {
       return { status: 400, reason: "not a host", sentence: "The Host header is no host name." };
     }

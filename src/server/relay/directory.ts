@@ -32,7 +32,7 @@ export interface Directory {
   findOwners(names: readonly string[]): Promise<readonly MeshHint[]>;
 }
 
-export interface DirectoryParts {
+interface DirectoryDeps {
   readonly random: Pick<Random, "fraction">;
   readonly present: Pick<PresentNaras, "byName" | "find">;
   /** In the first village. */
@@ -45,10 +45,10 @@ export interface DirectoryParts {
 /** The list is chosen from this many announced naras. */
 const maxAnnounced = 16 * maxListedNaras;
 
-export function directoryFor(parts: DirectoryParts, asker: NaraInVillage): Directory {
-  const { random, present } = parts;
+export function directoryFor(deps: DirectoryDeps, asker: NaraInVillage): Directory {
+  const { random, present } = deps;
   const { village } = asker;
-  const announced = village === firstVillage ? parts.announced : undefined;
+  const announced = village === firstVillage ? deps.announced : undefined;
 
   const find: Directory["find"] = async (name) => {
     const nara = (await present.find(village, name)) ?? announced?.firstNamed(name);
@@ -62,17 +62,17 @@ export function directoryFor(parts: DirectoryParts, asker: NaraInVillage): Direc
       const owner = present.byName.has(name) ? undefined : announced?.firstNamed(name);
       if (owner?.meshIp) found.set(name, owner);
     }
-    for (const { name } of await parts.guidesOf(village))
+    for (const { name } of await deps.guidesOf(village))
       for (const guide of present.byName.has(name) ? [] : await find(name)) found.set(name, guide);
     return [...found.values()];
   };
 
   const findOwner = async (name: string): Promise<readonly MeshHint[]> => {
     // What the residents of the own village have met proves nothing. They may have asked this very question.
-    const isOwnWord = async () => ((await parts.homes.homeOf(name)) ?? firstVillage) === village;
+    const isOwnWord = async () => ((await deps.homes.homeOf(name)) ?? firstVillage) === village;
     const publicKey =
-      (await parts.names.provenKeyOf(name)) ??
-      ((await isOwnWord()) ? undefined : await parts.names.metKeyOf(name));
+      (await deps.names.provenKeyOf(name)) ??
+      ((await isOwnWord()) ? undefined : await deps.names.metKeyOf(name));
     return publicKey === undefined ? [] : [{ name, publicKey, meshIp: insideDomain }];
   };
 
@@ -80,7 +80,7 @@ export function directoryFor(parts: DirectoryParts, asker: NaraInVillage): Direc
     find,
     async list() {
       const others = shuffled(await atOtherRelays(), random);
-      const here = [...present.byName.values()].filter((one) => one.village === village);
+      const here = [...present.byName.values()].filter((entry) => entry.village === village);
       const local = shuffled(here, random);
       // Naras elsewhere get up to half of the list, so that a crowd here does not hide them.
       const half = maxListedNaras / 2;
@@ -132,16 +132,17 @@ export function watchAnnouncements(
 ): Announcements {
   const byName = createIndex();
   const byAddress = createIndex();
-  const unindex = (one: Announcement): void => {
-    byName.remove(one.name, one);
-    byAddress.remove(one.meshIp, one);
+  const unindex = (entry: Announcement): void => {
+    byName.remove(entry.name, entry);
+    byAddress.remove(entry.meshIp, entry);
   };
   const createRoom = () =>
     new LRUCache<string, Announcement>({
       max: limits.server.remembered,
       ttl: limits.store.names.keptMs,
       ttlAutopurge: true,
-      dispose: (one, _id, reason) => (reason === "evict" || reason === "expire") && unindex(one),
+      dispose: (entry, _id, reason) =>
+        (reason === "evict" || reason === "expire") && unindex(entry),
     });
   const [heard, answered] = [createRoom(), createRoom()];
   const find = (nara: NaraKey) => answered.peek(idOf(nara)) ?? heard.peek(idOf(nara));
@@ -150,11 +151,11 @@ export function watchAnnouncements(
   /** @param meshIp "" if the nara has no address. Its name belongs to it all the same */
   const keep = (nara: NaraKey, meshIp: string, tsNs: bigint) => {
     const room = answered.has(idOf(nara)) ? answered : heard;
-    const one = find(nara) ?? { ...nara, meshIp: "", tsNs };
-    byAddress.remove(one.meshIp, one);
-    room.set(idOf(nara), Object.assign(one, { meshIp, tsNs }));
-    byName.add(one.name, one);
-    if (meshIp !== "") byAddress.add(meshIp, one);
+    const entry = find(nara) ?? { ...nara, meshIp: "", tsNs };
+    byAddress.remove(entry.meshIp, entry);
+    room.set(idOf(nara), Object.assign(entry, { meshIp, tsNs }));
+    byName.add(entry.name, entry);
+    if (meshIp !== "") byAddress.add(meshIp, entry);
   };
 
   const onFrame = async ({ payload }: PlazaFrame): Promise<void> => {
@@ -188,15 +189,15 @@ export function watchAnnouncements(
     has: (address) => byAddress.get(address).size > 0,
     isAt: (address, nara) => find(nara)?.meshIp === address,
     confirm(nara) {
-      const one = find(nara);
-      if (one === undefined) return;
+      const entry = find(nara);
+      if (entry === undefined) return;
       heard.delete(idOf(nara));
-      answered.set(idOf(nara), one);
+      answered.set(idOf(nara), entry);
     },
     firstNamed: (name) => byName.get(name).values().next().value,
     *all() {
       for (const room of [answered, heard])
-        for (const one of room.values()) if (one.meshIp !== "") yield one;
+        for (const entry of room.values()) if (entry.meshIp !== "") yield entry;
     },
     forget(erased) {
       for (const cache of [answered, heard]) {
@@ -220,9 +221,9 @@ function createIndex() {
   const get = (key: string): Set<Announcement> => sets.get(key) ?? new Set();
   return {
     get,
-    add: (key: string, one: Announcement): void => void sets.set(key, get(key).add(one)),
-    remove(key: string, one: Announcement): void {
-      if (get(key).delete(one) && get(key).size === 0) sets.delete(key);
+    add: (key: string, entry: Announcement): void => void sets.set(key, get(key).add(entry)),
+    remove(key: string, entry: Announcement): void {
+      if (get(key).delete(entry) && get(key).size === 0) sets.delete(key);
     },
   };
 }

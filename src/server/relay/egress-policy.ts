@@ -83,7 +83,7 @@ export const resolveHost: Resolve = async (host, trusted) => {
 /** Resolves with a function that tells whether an address is allowed now. Never rejects. */
 export type OpenInternet = () => Promise<(address: string) => boolean>;
 
-export interface OpenInternetParts {
+export interface OpenInternetDeps {
   readonly nowMs: () => number;
   /**
    * Names and addresses by which others reach this server. Behind a NAT, no network interface has
@@ -100,8 +100,8 @@ export interface OpenInternetParts {
 /** They rarely change, and a DNS lookup can take 2 s. */
 const ownNetworksReadEveryMs = 60_000;
 
-export function createOpenInternet(parts: OpenInternetParts): OpenInternet {
-  const { nowMs, publicHosts, resolve, interfaceNetworks = readInterfaceNetworks } = parts;
+export function createOpenInternet(deps: OpenInternetDeps): OpenInternet {
+  const { nowMs, publicHosts, resolve, interfaceNetworks = readInterfaceNetworks } = deps;
   /** The last known addresses of each public host. They are kept while DNS does not answer. */
   const addressesOfHosts = new Map<string, readonly string[]>();
   let readAtMs = 0;
@@ -120,7 +120,7 @@ export function createOpenInternet(parts: OpenInternetParts): OpenInternet {
     const ownAddresses = [...addressesOfHosts.values()].flat();
     const own = [
       ...ipRangesOf(...interfaceNetworks(), ...ownAddresses),
-      ...meshRangesOf(parts.addressing),
+      ...meshRangesOf(deps.addressing),
     ];
     return (address) => isPublic(address) && !isInRanges(address, own);
   };

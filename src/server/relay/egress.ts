@@ -35,7 +35,7 @@ import {
   resolveHost,
 } from "./egress-policy.ts";
 
-export interface EgressParts extends Pick<ServerContext, "clock" | "metrics"> {
+interface EgressDeps extends Pick<ServerContext, "clock" | "metrics"> {
   readonly sources: Sources;
   readonly allowed: EgressList;
   readonly announced: Pick<Announcements, "has" | "isAt" | "confirm">;
@@ -73,8 +73,8 @@ const maxPingAnswerBytes = 4 * 1024;
  * 3. Its IP address must be in the open internet or on the operator's list.
  * 4. The announced nara must answer `/ping` at that address. The relay asks this itself first.
  */
-export function createEgress(parts: EgressParts): Egress {
-  const { clock, metrics, sources, allowed, announced } = parts;
+export function createEgress(deps: EgressDeps): Egress {
+  const { clock, metrics, sources, allowed, announced } = deps;
   const { pingMs, answeredMs, silentMs } = limits.egress;
   /** The latest one to each target. */
   const pings = new LRUCache<string, Ping>({ max: limits.server.remembered, ttl: answeredMs });
@@ -95,7 +95,7 @@ export function createEgress(parts: EgressParts): Egress {
     if (isListed(target, target.host)) return accept(target);
     if (!announced.has(target.text)) {
       // The nara there may have sent its hey_there before this server started.
-      parts.hint(target);
+      deps.hint(target);
       return refused("announced by nobody", "forbidden");
     }
     return isSystemPort(target.port) ? refused("a port of no nara", "forbidden") : accept(target);
@@ -110,8 +110,8 @@ export function createEgress(parts: EgressParts): Egress {
     if (first === undefined) return refused("unknown host", "unreachable");
     const unlisted = addresses.filter((address) => !isListed(target, address));
     // A host name with one forbidden address is not a mistake but an attack, so all of them are refused.
-    if (unlisted.length === 0 || unlisted.every(await parts.openInternet())) return accept(first);
-    parts.hint(target);
+    if (unlisted.length === 0 || unlisted.every(await deps.openInternet())) return accept(first);
+    deps.hint(target);
     return refused("a forbidden range", "forbidden");
   };
 
@@ -121,8 +121,15 @@ export function createEgress(parts: EgressParts): Egress {
     caller: Source,
   ): Promise<PingedNara | undefined> => {
     const answer = await requestOverHttp(sources, {
-      ...{ authority, address, method: "GET", target: "/ping", fields: [], body: new Uint8Array() },
-      ...{ caller, timeoutMs: pingMs, maxAnswerBytes: maxPingAnswerBytes },
+      authority,
+      address,
+      method: "GET",
+      target: "/ping",
+      fields: [],
+      body: new Uint8Array(),
+      caller,
+      timeoutMs: pingMs,
+      maxAnswerBytes: maxPingAnswerBytes,
     });
     return answer.ok ? readPing(answer.value) : undefined;
   };
@@ -170,7 +177,7 @@ export function createEgress(parts: EgressParts): Egress {
             caller: source,
             authority: target.value,
             address: address.value,
-            localAddress: parts.localAddressOf(name, address.value),
+            localAddress: deps.localAddressOf(name, address.value),
             timeoutMs: tunnelLimits.exchangeTimeoutMs,
             maxAnswerBytes: maxBatchBytes,
           });
@@ -197,7 +204,7 @@ function readPing({ head, body }: CallResponse): PingedNara | undefined {
 /** Ports of mail, shells and similar services (RFC 6335 §6). Strangers could announce them. */
 const isSystemPort = (port: number): boolean => port < 1024 && port !== 80 && port !== 443;
 
-export interface PushEgressParts extends Pick<ServerContext, "metrics"> {
+interface PushEgressDeps extends Pick<ServerContext, "metrics"> {
   readonly sources: Sources;
   readonly allowed: EgressList;
   readonly openInternet: OpenInternet;
@@ -208,8 +215,8 @@ export interface PushEgressParts extends Pick<ServerContext, "metrics"> {
  * Sends a notification to the push service of a browser. Any nara can name any URL, so it must be HTTPS on
  * port 443 in the open internet, or else on the operator's list.
  */
-export function createPushEgress(parts: PushEgressParts): PushEgress {
-  const { metrics, sources, allowed, openInternet, resolve } = parts;
+export function createPushEgress(deps: PushEgressDeps): PushEgress {
+  const { metrics, sources, allowed, openInternet, resolve } = deps;
   const refused = (reason: string, { isTransient = false } = {}) => {
     metrics.refuse(`push: ${reason}`);
     return refuse({ reason, isTransient });
@@ -227,12 +234,18 @@ export function createPushEgress(parts: PushEgressParts): PushEgress {
     const [address] = addresses;
     if (address === undefined) return refused("unknown host", { isTransient: true });
     const isOpen = await openInternet();
-    const isAllowed = (one: string): boolean =>
-      isOnList(allowed, authority, one) || (usesTls && port === 443 && isOpen(one));
+    const isAllowed = (candidate: string): boolean =>
+      isOnList(allowed, authority, candidate) || (usesTls && port === 443 && isOpen(candidate));
     if (!addresses.every(isAllowed)) return refused("a forbidden address");
     const answer = await requestOverHttp(sources, {
-      ...{ authority, address, usesTls, body, caller: sources.residents },
-      ...{ method: "POST", target: url.pathname + url.search, fields: [] },
+      authority,
+      address,
+      usesTls,
+      body,
+      caller: sources.residents,
+      method: "POST",
+      target: url.pathname + url.search,
+      fields: [],
       ownHeaders: { ...headers, host: url.host },
       timeoutMs: limits.push.deadlineMs,
       maxAnswerBytes: limits.push.answerBytes,

@@ -30,7 +30,7 @@ import type { RequestRules } from "../entry/request-rules.ts";
 import { overLimit, type Source, type Sources } from "../entry/sources.ts";
 import { fieldsFromRaw, forwardedFields, mayBeginCall } from "./calls.ts";
 
-export interface IngressParts {
+interface IngressDeps {
   readonly sources: Sources;
   readonly metrics: Metrics;
   readonly refusalOf: RequestRules["refusalOf"];
@@ -49,25 +49,25 @@ const statusOfCancel: Readonly<Record<CancelReason, number>> = {
 };
 
 /** The server does not listen yet. */
-export const createIngress = (parts: IngressParts): Server =>
+export const createIngress = (deps: IngressDeps): Server =>
   createHttpServer({
-    sources: parts.sources,
+    sources: deps.sources,
     maxBodyBytes: limits.connection.bodyBytes,
-    refusalOf: (request) => parts.refusalOf({ ...request.headers, host: hostOf(request) }),
+    refusalOf: (request) => deps.refusalOf({ ...request.headers, host: hostOf(request) }),
     async answer(httpCall) {
       const { source, body, response } = httpCall;
       // A call on the bus goes on if its caller leaves, so it counts until its own end.
       const hold = source.hold();
-      if (mayBeginCall(source, hold, body.length)) await answerCaller(parts, httpCall);
+      if (mayBeginCall(source, hold, body.length)) await answerCaller(deps, httpCall);
       else refuseRequest(response, 503, overLimit.memory);
       hold(0);
     },
   });
 
-async function answerCaller(parts: IngressParts, httpCall: HttpCall): Promise<void> {
+async function answerCaller(deps: IngressDeps, httpCall: HttpCall): Promise<void> {
   const { request, response, body, source } = httpCall;
   const refuse = (status: number, why: string): void => {
-    parts.metrics.refuse(why);
+    deps.metrics.refuse(why);
     refuseRequest(response, status, why);
   };
   const { method = "", url: target = "", rawHeaders } = request;
@@ -79,7 +79,7 @@ async function answerCaller(parts: IngressParts, httpCall: HttpCall): Promise<vo
 
   const token: CancelToken = { isCancelled: false };
   response.on("close", () => signalCancel(token));
-  const result = await parts.call(source, head, body, token);
+  const result = await deps.call(source, head, body, token);
   if (result === undefined) return refuse(421, "nobody has this address");
   if (!result.ok) {
     const why =
@@ -94,9 +94,9 @@ async function answerCaller(parts: IngressParts, httpCall: HttpCall): Promise<vo
   if (length > request.socket.writableHighWaterMark && !holdUntilClosed(source, response)(length))
     return refuse(503, overLimit.memory);
   response.writeHead(answer.head.status, answerHeaders(answer)).end(answer.body);
-  parts.metrics.add("requests", 1);
-  parts.metrics.add("request_bytes", body.length);
-  parts.metrics.add("response_bytes", length);
+  deps.metrics.add("requests", 1);
+  deps.metrics.add("request_bytes", body.length);
+  deps.metrics.add("response_bytes", length);
 }
 
 /** Some Go programs add the mesh's port to an address that has one, and send `Host: 127.0.0.1:7501:7433`. */

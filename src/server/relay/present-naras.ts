@@ -49,18 +49,9 @@ export interface PresentNara
   readonly call: Call;
 }
 
-export interface PresentNaras {
-  readonly byName: ReadonlyMap<string, PresentNara>;
-  /** Finds a nara of this village, also at another relay. */
-  find(village: number, name: string): Promise<MeshHint | undefined>;
-  /** Whether the nara has come to another relay since this one has started. It may have left again. */
-  hasComeElsewhere(name: string): boolean;
-  forget(erased: ErasedNaras): void;
-  /** Welcomes the nara, or dismisses it. Its name must be claimed already. */
-  add(nara: ArrivingNara): Promise<void>;
-}
+export type PresentNaras = ReturnType<typeof createPresentNaras>;
 
-export interface PresentNarasParts {
+interface PresentNarasDeps {
   readonly clock: Pick<Clock, "after">;
   readonly bus: Bus;
   addressesIn(village: number): MeshAddresses;
@@ -75,8 +66,8 @@ const lookUpSubject = (village: number, name: string): string => `nara in ${vill
 /** How long a nara waits for other relays. The bus may be slow. */
 const maxWaitForBusMs = 1000;
 
-export function createPresentNaras(parts: PresentNarasParts): PresentNaras {
-  const { clock, bus } = parts;
+export function createPresentNaras(deps: PresentNarasDeps) {
+  const { clock, bus } = deps;
   const relayId = randomUUID();
   const byName = new Map<string, PresentNara>();
   const elsewhere = new LRUCache<string, true>({ max: limits.server.remembered });
@@ -86,7 +77,7 @@ export function createPresentNaras(parts: PresentNarasParts): PresentNaras {
   const dismissEarlier = ({ name, publicKey }: NaraKey, village: number): void => {
     const earlier = byName.get(name);
     if (earlier?.publicKey === publicKey) earlier.dismiss(closeCode.policy, displacedReason);
-    parts.onArrival({ name, publicKey }, village);
+    deps.onArrival({ name, publicKey }, village);
   };
   bus.subscribe(arrivalSubject, (message) => {
     const [relay, village, publicKey = "", name = ""] = fromUtf8(message).split(" ");
@@ -98,7 +89,7 @@ export function createPresentNaras(parts: PresentNarasParts): PresentNaras {
 
   const arrive = async (nara: ArrivingNara): Promise<void> => {
     const { name, publicKey, village, source, dismiss } = nara;
-    const addresses = parts.addressesIn(village);
+    const addresses = deps.addressesIn(village);
     dismissEarlier(nara, village);
     if (byName.has(name)) return dismiss(...nameOfAnotherKey(name));
     bus.publish(arrivalSubject, utf8(`${relayId} ${village} ${publicKey} ${name}`));
@@ -139,12 +130,14 @@ export function createPresentNaras(parts: PresentNarasParts): PresentNaras {
   };
 
   return {
-    byName,
-    hasComeElsewhere: (name) => elsewhere.has(name),
-    forget(erased) {
+    byName: byName as ReadonlyMap<string, PresentNara>,
+    /** Whether the nara has come to another relay since this one has started. It may have left again. */
+    hasComeElsewhere: (name: string) => elsewhere.has(name),
+    forget(erased: ErasedNaras): void {
       for (const name of [...elsewhere.keys()]) if (erased.has(name)) elsewhere.delete(name);
     },
-    async find(village, name) {
+    /** Finds a nara of this village, also at another relay. */
+    async find(village: number, name: string): Promise<MeshHint | undefined> {
       const here = byName.get(name);
       if (here?.village === village) return here;
       const answer = await bus.request(
@@ -155,7 +148,8 @@ export function createPresentNaras(parts: PresentNarasParts): PresentNaras {
       const [publicKey = "", meshIp] = answer.ok ? fromUtf8(answer.value).split(" ") : [];
       return meshIp === undefined ? undefined : { name, publicKey, meshIp };
     },
-    async add(nara) {
+    /** Welcomes the nara, or dismisses it. Its name must be claimed already. */
+    async add(nara: ArrivingNara): Promise<void> {
       const arrived = Promise.resolve(arrivals.get(nara.name)).then(() => arrive(nara));
       arrivals.set(nara.name, arrived);
       await arrived;
@@ -169,20 +163,9 @@ export const nameOfAnotherKey = (name: string): TunnelRefusal => [
   `the name ${name} belongs to another key here`,
 ];
 
-export interface Routes {
-  /** A call that has arrived at the mesh address of this nara. Undefined if no relay has it now. */
-  fromOutside(
-    name: string,
-    source: Source,
-    ...call: Parameters<Call>
-  ): Promise<CallResult | undefined>;
-  /** The calls of a nara of this relay. */
-  fromNara(caller: NaraInVillage, source: Source): Call;
-  /** Calls that wait for their response, and how many of them are on the bus. */
-  readonly open: { readonly calls: number; readonly onBus: number };
-}
+export type Routes = ReturnType<typeof createRoutes>;
 
-export interface RoutesParts extends Pick<ServerContext, "clock" | "metrics"> {
+interface RoutesDeps extends Pick<ServerContext, "clock" | "metrics"> {
   readonly bus: Bus;
   readonly blocklist: Blocklist;
   readonly egress: Egress;
@@ -195,8 +178,8 @@ export interface RoutesParts extends Pick<ServerContext, "clock" | "metrics"> {
  * (docs/reference/server.md, The mesh). No call leaves its village, or gossip would make all villages one.
  * Only the first village can call other servers, and be called by them.
  */
-export function createRoutes(parts: RoutesParts): Routes {
-  const { clock, metrics, bus, blocklist } = parts;
+export function createRoutes(deps: RoutesDeps) {
+  const { clock, metrics, bus, blocklist } = deps;
   const open = { calls: 0, onBus: 0 };
 
   /** Undefined if no relay has this nara. */
@@ -216,9 +199,9 @@ export function createRoutes(parts: RoutesParts): Routes {
       target,
       fields: [...others, [sourceHeader, source.code] as const],
     };
-    const here = parts.present.byName.get(name ?? "");
+    const here = deps.present.byName.get(name ?? "");
     if (here?.village === village) return here.call(head, body, token);
-    const meshIp = parts.addressesIn(village).onBus(head.authority);
+    const meshIp = deps.addressesIn(village).onBus(head.authority);
     open.onBus += 1;
     const result = await callOnBus(bus, { village, meshIp }, head, body);
     open.onBus -= 1;
@@ -242,19 +225,22 @@ export function createRoutes(parts: RoutesParts): Routes {
   };
 
   return {
+    /** Calls that wait for their response, and how many of them are on the bus. */
     open,
-    fromOutside: (name, source, head, body, token) =>
+    /** A call that has arrived at the mesh address of this nara. Undefined if no relay has it now. */
+    fromOutside: (name: string, source: Source, ...[head, body, token]: Parameters<Call>) =>
       counted(head, () => callRelayed(firstVillage, name, source, head, body, token)),
+    /** The calls of a nara of this relay. */
     fromNara:
-      ({ name, village }, source) =>
+      ({ name, village }: NaraInVillage, source: Source): Call =>
       (head, body, token) =>
         counted(head, async () => {
-          const target = parts.addressesIn(village).nameAt(head.authority.toLowerCase());
+          const target = deps.addressesIn(village).nameAt(head.authority.toLowerCase());
           const relayed = await callRelayed(village, target, source, head, body, token);
           if (relayed?.ok) metrics.add("neighbour_requests", 1);
           if (relayed !== undefined) return relayed;
           const isOutside = target === undefined && village === firstVillage;
-          return isOutside ? parts.egress({ name, source }, head, body) : refuse("unreachable");
+          return isOutside ? deps.egress({ name, source }, head, body) : refuse("unreachable");
         }),
   };
 }

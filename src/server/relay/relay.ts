@@ -40,7 +40,7 @@ import {
   type Routes,
 } from "./present-naras.ts";
 import { createReadPermits, createResidentMesh } from "./resident-mesh.ts";
-import { visit } from "./session.ts";
+import { startSession } from "./session.ts";
 
 export interface RelayParts extends ServerContext {
   readonly sources: Sources;
@@ -127,7 +127,7 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
     directoryFor({ ...parts, present, announced, names, guidesOf }, asker);
   const activeUsers = parts.store.table(tables.activeUsers);
   const markActive = (name: string): void => void activeUsers.put(name, new Uint8Array());
-  const visitParts = { ...parts, names, present, routes, markActive };
+  const sessionDeps = { ...parts, names, present, routes, markActive };
   const newPermit = createReadPermits();
   let isStopping = false;
 
@@ -151,8 +151,8 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
       connection.onClose((reason) => reason !== "" && metrics.refuse("a tunnel that was closed"));
       if (isStopping) connection.close(closeCode.goingAway, goingAwayText);
       else
-        void visit(
-          { ...visitParts, api, guidesOf, directoryFor: directoryOf(guidesOf) },
+        void startSession(
+          { ...sessionDeps, api, guidesOf, directoryFor: directoryOf(guidesOf) },
           connection,
           host,
         );

@@ -22,14 +22,6 @@ import { limits } from "../base/limits.ts";
 import type { MemoryHold, Source } from "../entry/sources.ts";
 import type { Directory } from "./directory.ts";
 
-export interface ResidentMesh {
-  readonly transport: MeshTransport;
-  /** Calls the resident. */
-  readonly call: Call;
-  /** @param trouble why it has no address, or "" */
-  setAddress(address: string, trouble: string): void;
-}
-
 /** For one list of events. */
 export interface ReadPermit {
   /** Resolves when the list may be read. */
@@ -53,7 +45,7 @@ export function createReadPermits(): () => ReadPermit {
   };
 }
 
-export interface ResidentMeshParts {
+interface ResidentMeshDeps {
   readonly clock: Pick<Clock, "after">;
   /** Of all residents. The answers to their calls count as its memory. */
   readonly source: Source;
@@ -62,8 +54,8 @@ export interface ResidentMeshParts {
   readonly directory: Directory;
 }
 
-export function createResidentMesh(parts: ResidentMeshParts): ResidentMesh {
-  const { clock, source, newPermit, route } = parts;
+export function createResidentMesh(deps: ResidentMeshDeps) {
+  const { clock, source, newPermit, route } = deps;
   const serving = createServing();
   const changes = createListeners<void>();
   let place = { address: "", trouble: "the relay has no address yet" };
@@ -112,8 +104,10 @@ export function createResidentMesh(parts: ResidentMeshParts): ResidentMesh {
   };
 
   return {
+    /** Calls the resident. */
     call,
-    setAddress(address, trouble) {
+    /** @param trouble why it has no address, or "" */
+    setAddress(address: string, trouble: string): void {
       place = { address, trouble };
       changes.notify();
     },
@@ -127,12 +121,12 @@ export function createResidentMesh(parts: ResidentMeshParts): ResidentMesh {
       keepMemoryUntil(taken) {
         verified = Promise.allSettled([verified, taken]).then(() => {});
       },
-      hints: (name) => (name ? parts.directory.find(name) : parts.directory.list()),
-      findOwners: parts.directory.findOwners,
+      hints: (name) => (name ? deps.directory.find(name) : deps.directory.list()),
+      findOwners: deps.directory.findOwners,
       serve: serving.serve,
       address: () => place.address,
       trouble: () => place.trouble,
       onChange: changes.add,
-    },
+    } satisfies MeshTransport,
   };
 }

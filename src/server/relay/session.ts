@@ -63,7 +63,7 @@ import {
   type Routes,
 } from "./present-naras.ts";
 
-export interface TunnelVisitParts extends ServerContext {
+interface SessionDeps extends ServerContext {
   readonly api: Api;
   readonly blocklist: Blocklist;
   readonly erasures: Erasures;
@@ -86,50 +86,50 @@ const unstoredNameReason = {
 };
 
 /** @param host the `host:port` that the nara has called */
-export async function visit(
-  parts: TunnelVisitParts,
+export async function startSession(
+  deps: SessionDeps,
   connection: Connection,
   host: string,
 ): Promise<void> {
-  const nara = await proveKey(parts, connection, host);
+  const nara = await proveKey(deps, connection, host);
   if (nara === undefined) return;
   const { name, publicKey } = nara;
   const closeIfErased = (): void => {
-    if (parts.erasures.hasKey(publicKey)) connection.close(closeCode.policy, erasedReason);
-    else if (parts.erasures.hasName(name)) connection.close(...nameOfAnotherKey(name));
+    if (deps.erasures.hasKey(publicKey)) connection.close(closeCode.policy, erasedReason);
+    else if (deps.erasures.hasName(name)) connection.close(...nameOfAnotherKey(name));
   };
-  connection.onClose(parts.erasures.onChange(closeIfErased));
+  connection.onClose(deps.erasures.onChange(closeIfErased));
   closeIfErased();
   if (!connection.isOpen()) return;
-  if (parts.blocklist.hasNara(name, publicKey))
-    return connection.close(closeCode.policy, parts.blocklist.reason);
-  const claim = await parts.names.claim(nara, connection.source.quota);
+  if (deps.blocklist.hasNara(name, publicKey))
+    return connection.close(closeCode.policy, deps.blocklist.reason);
+  const claim = await deps.names.claim(nara, connection.source.quota);
   if (claim === "another's") return connection.close(...nameOfAnotherKey(name));
   if (claim !== "granted") return connection.close(closeCode.tryLater, unstoredNameReason[claim]);
-  const seat = await parts.homes.seat(name, nara.wish, connection.source);
+  const seat = await deps.homes.seat(name, nara.wish, connection.source);
   if (!seat.ok) return connection.close(closeCode.tryLater, seat.refusal);
   const { village, plaza, whenReady, leave } = seat.value;
   if (!connection.isOpen()) return leave();
   connection.onClose(leave);
-  parts.markActive(name);
-  const guides = await parts.guidesOf(village);
-  if (village !== firstVillage) await waitAtMost(parts.clock, maxWaitForResidentsMs, whenReady());
+  deps.markActive(name);
+  const guides = await deps.guidesOf(village);
+  if (village !== firstVillage) await waitAtMost(deps.clock, maxWaitForResidentsMs, whenReady());
   if (connection.isOpen())
-    await stay(parts, connection, { name, publicKey, village }, { guides, chaus: plaza.chaus });
+    await serveNara(deps, connection, { name, publicKey, village }, { guides, chaus: plaza.chaus });
 }
 
-async function stay(
-  parts: TunnelVisitParts,
+async function serveNara(
+  deps: SessionDeps,
   connection: Connection,
   nara: NaraInVillage,
   { guides, chaus }: { readonly guides: readonly Guide[]; readonly chaus: KeptChaus },
 ): Promise<void> {
-  const { log } = parts;
+  const { log } = deps;
   const { name, village } = nara;
   const { source } = connection;
-  const routeToOthers = parts.routes.fromNara(nara, source);
-  const directory = parts.directoryFor(nara);
-  const { sessionKey, serve } = openApiSession(parts.api, nara, source);
+  const routeToOthers = deps.routes.fromNara(nara, source);
+  const directory = deps.directoryFor(nara);
+  const { sessionKey, serve } = openApiSession(deps.api, nara, source);
   let keptChau = "";
 
   /** The relay itself serves the API, keeps a chau, and lists naras (§5). */
@@ -154,7 +154,7 @@ async function stay(
     return accept(jsonAnswer(utf8(directoryText(found)), "application/json"));
   };
 
-  await parts.present.add({
+  await deps.present.add({
     ...nara,
     source,
     dismiss(code, reason) {
@@ -163,9 +163,9 @@ async function stay(
       connection.close(code, reason);
     },
     welcome(address, leave) {
-      const call = openTunnel(parts, connection, { address, village, guides, sessionKey }, route);
+      const call = openTunnel(deps, connection, { address, village, guides, sessionKey }, route);
       if (call === undefined) return undefined;
-      const newMail = parts.api.onMail(nara.publicKey, () => sendMailNotification(call));
+      const newMail = deps.api.onMail(nara.publicKey, () => sendMailNotification(call));
       log({
         level: "info",
         service: "mesh",
@@ -176,8 +176,8 @@ async function stay(
         newMail.cancel();
         // Its last request may still be queued, and may withdraw the chau.
         source.inTurn(() => void chaus.publishAfter(addressKeptMs, keptChau, nara));
-        if (parts.erasures.has(name, nara.publicKey)) return;
-        parts.names.renew(nara, source.quota);
+        if (deps.erasures.has(name, nara.publicKey)) return;
+        deps.names.renew(nara, source.quota);
         log({ level: "info", service: "mesh", text: `${name}'s tunnel ended. ${reason}` });
       });
       return call;
@@ -226,7 +226,7 @@ async function proveKey(
  *
  * @returns calls the nara; undefined if the connection has closed
  */
-export function openTunnel(
+function openTunnel(
   { clock }: ServerContext,
   connection: Connection,
   welcome: Welcome,
@@ -272,12 +272,6 @@ export function openTunnel(
     tunnel.request(head, body, { maxResponseBytes: maxBatchBytes, token });
 }
 
-export interface ApiSession {
-  /** The ephemeral X25519 public key, for the welcome. */
-  readonly sessionKey: Uint8Array;
-  serve(sequence: number, body: Uint8Array): Promise<CallResult>;
-}
-
 const requestSchema = v.object({ method: v.string(), params: v.unknown() });
 /** A body is also in memory as plaintext, as a string, as parsed values and as the bytes to store. */
 const copiesOfBody = 4;
@@ -289,7 +283,7 @@ const replayWindow = 256;
  * A request counts as memory of its client IP until its handler has ended, and so does work that continues
  * after the response.
  */
-export function openApiSession(api: Api, nara: NaraInVillage, source: Source): ApiSession {
+export function openApiSession(api: Api, nara: NaraInVillage, source: Source) {
   const { publicKey, privateKey } = generateKeyPairSync("x25519");
   /** The highest sequence number that was seen in each residue class. */
   const seen: number[] = [];
@@ -310,7 +304,7 @@ export function openApiSession(api: Api, nara: NaraInVillage, source: Source): A
   const mayTransfer = ({ length }: Uint8Array): boolean =>
     source.mayRequest(length / limits.api.perRequestBytes);
 
-  const handle: ApiSession["serve"] = async (sequence, body) => {
+  const handle = async (sequence: number, body: Uint8Array): Promise<CallResult> => {
     cipher ??= deriveServerCipher(privateKey, nara.publicKey);
     const request = parseJsonAs(requestSchema, cipher.decryptRequest(sequence, body));
     const isReplayed = sequence <= (seen[sequence % replayWindow] ?? 0);
@@ -325,8 +319,9 @@ export function openApiSession(api: Api, nara: NaraInVillage, source: Source): A
   };
 
   return {
+    /** The ephemeral X25519 public key, for the welcome. */
     sessionKey: publicKey.export({ format: "der", type: "spki" }).subarray(-32),
-    async serve(sequence, body) {
+    async serve(sequence: number, body: Uint8Array): Promise<CallResult> {
       if (body.length > maxApiBodyBytes) return refuse("too large");
       const hold = source.hold();
       try {
