@@ -20,7 +20,7 @@ import {
 import { noLife } from "../src/nara/neighbours/life-record.ts";
 import { zeroStatus } from "../src/nara/neighbours/status.ts";
 import type { Draft, Message } from "../src/nara/runtime/behaviour.ts";
-import { service } from "../src/nara/runtime/service.ts";
+import { builtInService } from "../src/nara/runtime/service.ts";
 import { howdy } from "../src/nara/services/presence/messages.ts";
 import { createMockRuntime } from "../src/nara/testing/mock-runtime.ts";
 import { isSignedBy, statusTextIn } from "./support/documented.ts";
@@ -240,19 +240,23 @@ describe("Immutability: a change of a signed field makes the signature invalid",
         attempts.push(error instanceof TypeError ? "refused" : "other");
       }
     };
-    const changingService = service("meddler", [howdy], (nara) => {
-      nara.on(howdy, (message) => {
-        const { payload } = message;
-        const remembered = payload.me.observations as Map<string, unknown>;
-        attempt(() => Object.assign(message, { from: "mallory" }));
-        attempt(() => Object.assign(payload, { to: "mallory" }));
-        attempt(() => Object.assign(payload.me.personality, { chill: 0 }));
-        attempt(() => Object.assign(remembered.get("carol") as object, { restarts: 9 }));
-        attempt(() => remembered.set("carol", noLife));
-        attempt(() => remembered.delete("carol"));
-        attempt(() => remembered.clear());
-      });
-      return {};
+    const changingService = builtInService({
+      name: "meddler",
+      messages: [howdy],
+      setup(nara) {
+        nara.on(howdy, (message) => {
+          const { payload } = message;
+          const remembered = payload.me.observations as Map<string, unknown>;
+          attempt(() => Object.assign(message, { from: "mallory" }));
+          attempt(() => Object.assign(payload, { to: "mallory" }));
+          attempt(() => Object.assign(payload.me.personality, { chill: 0 }));
+          attempt(() => Object.assign(remembered.get("carol") as object, { restarts: 9 }));
+          attempt(() => remembered.set("carol", noLife));
+          attempt(() => remembered.delete("carol"));
+          attempt(() => remembered.clear());
+        });
+        return {};
+      },
     });
     const mock = createMockRuntime({ services: [changingService], crypto });
     await mock.runtime.start();

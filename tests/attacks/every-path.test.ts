@@ -18,7 +18,7 @@ import {
 } from "../../src/nara/events/sync-event.ts";
 import type { Ledger } from "../../src/nara/ledger/ledger.ts";
 import { signRequest } from "../../src/nara/mesh/auth.ts";
-import { service } from "../../src/nara/runtime/service.ts";
+import { builtInService } from "../../src/nara/runtime/service.ts";
 import { readSyncResponse, writeSyncResponse } from "../../src/nara/sync/sync-response.ts";
 import { runAtOnce, writeImportRequest, zineText } from "../../src/nara/testing/event-lists.ts";
 import { createMeshNara } from "../../src/nara/testing/mesh-nara.ts";
@@ -66,11 +66,14 @@ const plaza: DeliveryPath = {
   name: "plaza",
   nowNs: plazaClock.nowNs(),
   async deliver(event) {
-    const listener = service("ears", [], (context) => {
-      context.on(heyThere, () => {});
-      context.on(chau, () => {});
-      context.on(social, () => {});
-      return {};
+    const listener = builtInService({
+      name: "ears",
+      setup(context) {
+        context.on(heyThere, () => {});
+        context.on(chau, () => {});
+        context.on(social, () => {});
+        return {};
+      },
     });
     const { id, name, publicKey, keyPair } = alice;
     const mock = createMockRuntime({

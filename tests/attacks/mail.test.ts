@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
-import { type ServiceContext, service } from "../../src/nara/runtime/service.ts";
+import { builtInService, type ServiceContext } from "../../src/nara/runtime/service.ts";
 import { fullCodeOf, parseCode, ticketOf } from "../../src/nara/services/friends/invitation.ts";
 import { directMail } from "../../src/nara/services/friends/mail.ts";
 import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
@@ -28,9 +28,9 @@ async function letterWaits() {
   await done(ben.acceptInvitation(code));
   await done(ben.writeLetter(anaKey, secretText));
 
-  const tools = service("tools", [], (nara) => ({ nara }));
-  await open("mallory", { extraServices: [tools] });
-  const mallory: ServiceContext = tools.running.nara;
+  const tools = builtInService({ name: "tools", setup: (nara) => ({ nara }) });
+  const { runtime } = await open("mallory", { extraServices: [tools] });
+  const mallory: ServiceContext = runtime.apiOf(tools).nara;
   const sendToAna = async (ticket: string | undefined, sealed: string, id = "0".repeat(32)) => {
     const mails = [{ to: anaKey, id, ticket, sealed }];
     const response = await during(mallory.server.request("mail.send", { mails }));

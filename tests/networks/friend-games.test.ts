@@ -1,7 +1,7 @@
 /** Rock-paper-scissors between friends, also with data and mail of version 0.2. */
 import { expect, test } from "vitest";
 import type { Nara } from "../../src/nara/nara.ts";
-import { service } from "../../src/nara/runtime/service.ts";
+import { builtInService } from "../../src/nara/runtime/service.ts";
 import { sealOf } from "../../src/nara/services/rock-paper-scissors.ts";
 import { createRecord } from "../../src/nara/user-data/records.ts";
 import { startPostNetwork } from "../support/post-network.ts";
@@ -12,10 +12,10 @@ const keyOf = (nara: Nara): string => nara.runtime.me.publicKey;
 async function startFriends() {
   const network = await startPostNetwork();
   const { open, done } = network;
-  const bensTools = service("tools", [], (nara) => ({ nara }));
+  const bensTools = builtInService({ name: "tools", setup: (nara) => ({ nara }) });
   const [ana, ben] = [await open("ana"), await open("ben", { extraServices: [bensTools] })];
   await done(ben.acceptInvitation((await done(ana.invite())).code));
-  return { ...network, ana, ben, bensContext: bensTools.running.nara };
+  return { ...network, ana, ben, bensContext: ben.runtime.apiOf(bensTools).nara };
 }
 
 test("the second player sees the result at once, and not the other hand before that", async () => {

@@ -9,7 +9,7 @@ import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { createVault } from "../../src/nara/identity/seal.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
-import { service } from "../../src/nara/runtime/service.ts";
+import { builtInService } from "../../src/nara/runtime/service.ts";
 import {
   stashRecovered,
   stashRequest,
@@ -29,9 +29,12 @@ const vaultOf = (seed: string) => createVault(seedOf(seed), createSeededRandom(1
 function createScene() {
   const recovered: number[] = [];
   const vault = vaultOf("alice of the seed");
-  const listener = service("presence", [], (nara) => {
-    nara.on(stashRecovered, ({ payload }) => void recovered.push(payload.count));
-    return {};
+  const listener = builtInService({
+    name: "presence",
+    setup(nara) {
+      nara.on(stashRecovered, ({ payload }) => void recovered.push(payload.count));
+      return {};
+    },
   });
   const mock = createMockRuntime({ services: [stashService, listener], crypto, vault });
   return { stash: mock.runtime.apiOf(stashService), mock, recovered, vault };
@@ -182,9 +185,12 @@ describe("4. Local message passing", () => {
     const vault = vaultOf("alice of the seed");
     const heard: string[] = [];
     const listeners = ["presence", "anything"].map((name) =>
-      service(name, [], (nara) => {
-        nara.on(stashRecovered, () => void heard.push(name));
-        return {};
+      builtInService({
+        name,
+        setup(nara) {
+          nara.on(stashRecovered, () => void heard.push(name));
+          return {};
+        },
       }),
     );
     const mock = createMockRuntime({ services: [stashService, ...listeners], crypto, vault });

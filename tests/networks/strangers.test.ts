@@ -4,7 +4,7 @@ import { accept } from "../../src/nara/base/outcome.ts";
 import { social } from "../../src/nara/events/social.ts";
 import { generateName } from "../../src/nara/identity/names.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { service } from "../../src/nara/runtime/service.ts";
+import { builtInService } from "../../src/nara/runtime/service.ts";
 import { type NaraViewDelta, withDelta } from "../../src/nara/view/view-parts.ts";
 import type { StrangerPolicy } from "../../src/shared/server-contract.ts";
 import { filterDelta, filterResult, filterView } from "../../src/worker/host/stranger-filter.ts";
@@ -18,13 +18,16 @@ const strangersOf = (nara: Nara, policy: StrangerPolicy) =>
   identifyStrangers(nara, { current: () => policy, onChange: () => () => {} });
 
 const spammer = () =>
-  service("spammer", [], (nara) => ({
-    start() {
-      for (const type of ["tease", "gossip"])
-        nara.emit(social, { type, actor: nara.me.name, target: "ana", reason: "spam reason" });
-      return accept(undefined);
-    },
-  }));
+  builtInService({
+    name: "spammer",
+    setup: (nara) => ({
+      start() {
+        for (const type of ["tease", "gossip"])
+          nara.emit(social, { type, actor: nara.me.name, target: "ana", reason: "spam reason" });
+        return accept(undefined);
+      },
+    }),
+  });
 
 /** Ana has a friend. Two strangers write "spam" wherever they can, and everybody sends a postcard. */
 async function startVillage() {

@@ -7,7 +7,7 @@ import { accept } from "../../src/nara/base/outcome.ts";
 import { type GoType, safeInt, struct, type ValueOf } from "../../src/nara/codec/go-types.ts";
 import { type Behaviour, behaviour } from "../../src/nara/runtime/behaviour.ts";
 import { runtimeMessage } from "../../src/nara/runtime/message-patterns.ts";
-import { type Service, service } from "../../src/nara/runtime/service.ts";
+import { builtInService, type Service } from "../../src/nara/runtime/service.ts";
 import {
   byId,
   once,
@@ -56,18 +56,22 @@ export function sampleStash(): {
   return {
     kept,
     recovered: (count) => recovered(count),
-    service: service("stash", [stashStore, stashAck, stashRecovered], (nara) => {
-      recovered = (count) => void nara.emit(stashRecovered, { count });
-      nara.answer(stashStore, (message) => {
-        kept.set(message.fromId, message.payload);
-        return {
-          owner_id: message.payload.owner_id,
-          stored_at: Number(nara.clock.nowNs() / 1_000_000_000n),
-          success: true,
-          reason: "",
-        };
-      });
-      return { start: () => accept(undefined) };
+    service: builtInService({
+      name: "stash",
+      messages: [stashStore, stashAck, stashRecovered],
+      setup(nara) {
+        recovered = (count) => void nara.emit(stashRecovered, { count });
+        nara.answer(stashStore, (message) => {
+          kept.set(message.fromId, message.payload);
+          return {
+            owner_id: message.payload.owner_id,
+            stored_at: Number(nara.clock.nowNs() / 1_000_000_000n),
+            success: true,
+            reason: "",
+          };
+        });
+        return { start: () => accept(undefined) };
+      },
     }),
   };
 }

@@ -11,7 +11,7 @@ import { createVault } from "../../src/nara/identity/seal.ts";
 import { unknownLife } from "../../src/nara/life/fold.ts";
 import type { Neighbour } from "../../src/nara/neighbours/neighbour.ts";
 import { createRuntime, type Runtime } from "../../src/nara/runtime/runtime.ts";
-import { service } from "../../src/nara/runtime/service.ts";
+import { builtInService } from "../../src/nara/runtime/service.ts";
 import { createSettings } from "../../src/nara/runtime/settings.ts";
 import {
   type Checkpoints,
@@ -135,9 +135,12 @@ const onlineNeighbour = (name: string): Neighbour =>
 
 /** Looks at the clock each second, as presence does. Otherwise the time of a vote would count as a sleep. */
 const createListeningService = () =>
-  service("listening", [], (nara) => ({
-    start() {
-      nara.every(() => 1000, nara.listening.gaps);
-      return accept(undefined);
-    },
-  }));
+  builtInService({
+    name: "listening",
+    setup: (nara) => ({
+      start() {
+        nara.every(() => 1000, nara.listening.gaps);
+        return accept(undefined);
+      },
+    }),
+  });

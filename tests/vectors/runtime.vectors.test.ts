@@ -19,7 +19,7 @@ import {
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { seal, symmetricKey, unseal } from "../../src/nara/identity/seal.ts";
 import { messageId, runtimeMessage } from "../../src/nara/runtime/message-patterns.ts";
-import { service } from "../../src/nara/runtime/service.ts";
+import { builtInService } from "../../src/nara/runtime/service.ts";
 import { maxOwners } from "../../src/nara/services/stash/keeper.ts";
 import {
   type RequestPayload,
@@ -117,11 +117,15 @@ async function checkReceive(vector: ReceiveCase): Promise<void> {
       ? { ...lenientRequest(kind, type as GoType<unknown>), receive: [] }
       : lenientRequest(kind, type as GoType<unknown>),
   );
-  const listener = service("listener", behaviours, (nara) => {
-    for (const behaviour of behaviours) {
-      nara.on(behaviour, ({ id }) => void handled.push(id));
-    }
-    return {};
+  const listener = builtInService({
+    name: "listener",
+    messages: behaviours,
+    setup(nara) {
+      for (const behaviour of behaviours) {
+        nara.on(behaviour, ({ id }) => void handled.push(id));
+      }
+      return {};
+    },
   });
   const me = people.find(({ name }) => name === vector.me);
   const mock = createMockRuntime({

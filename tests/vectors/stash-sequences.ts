@@ -12,7 +12,7 @@ import { parseRfc3339 } from "../../src/nara/codec/go-time.ts";
 import { decodeGo } from "../../src/nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { createVault, seal, symmetricKey, unseal } from "../../src/nara/identity/seal.ts";
-import { type ServiceContext, service } from "../../src/nara/runtime/service.ts";
+import { builtInService, type ServiceContext } from "../../src/nara/runtime/service.ts";
 import { createKeeper, createNoteReturns } from "../../src/nara/services/stash/keeper.ts";
 import {
   type ConfidantClient,
@@ -148,9 +148,13 @@ async function askAgain(
   const why = answer === undefined ? failure : undefined;
   const mock = createMockRuntime({
     services: [
-      service("owner", [stashStore, stashAck, stashRequest, stashResponse], (context) => {
-        nara = context;
-        return {};
+      builtInService({
+        name: "owner",
+        messages: [stashStore, stashAck, stashRequest, stashResponse],
+        setup(context) {
+          nara = context;
+          return {};
+        },
       }),
     ],
     crypto,
@@ -310,9 +314,13 @@ function bystander(): { nara: ServiceContext; mock: MockRuntime } {
   let nara: ServiceContext | undefined;
   const mock = createMockRuntime({
     services: [
-      service("bystander", [stashStore, stashRequest, stashResponse], (context) => {
-        nara = context;
-        return {};
+      builtInService({
+        name: "bystander",
+        messages: [stashStore, stashRequest, stashResponse],
+        setup(context) {
+          nara = context;
+          return {};
+        },
       }),
     ],
     crypto,

@@ -4,7 +4,7 @@ import { struct, text } from "../codec/go-types.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { createMockRuntime } from "../testing/mock-runtime.ts";
 import { ephemeral, local, meshRequest } from "./message-patterns.ts";
-import { service } from "./service.ts";
+import { builtInService } from "./service.ts";
 
 const crypto = createNobleCrypto();
 const words = struct({ words: text });
@@ -13,9 +13,13 @@ const hello = { words: "hello" };
 test("a service that lists a request can send its answer", async () => {
   const answer = meshRequest("echo", words, { perMinute: 1 });
   const shout = meshRequest("shout", words, { perMinute: 1, answer });
-  const cave = service("cave", [shout], (nara) => {
-    nara.answer(shout, ({ payload }) => payload);
-    return {};
+  const cave = builtInService({
+    name: "cave",
+    messages: [shout],
+    setup(nara) {
+      nara.answer(shout, ({ payload }) => payload);
+      return {};
+    },
   });
   const mock = createMockRuntime({ services: [cave], crypto });
   await mock.deliver(mock.peer("bob"), shout, hello);
@@ -32,11 +36,15 @@ test.for([
   "an unreachable peer if isRetried is $isRetried",
   async ({ isRetried, ...expected }) => {
     const greeting = meshRequest("greeting", words, { perMinute: 1, isRetried });
-    const greeter = service("greeter", [greeting], ({ emit }) => ({ emit }));
+    const greeter = builtInService({
+      name: "greeter",
+      messages: [greeting],
+      setup: ({ emit }) => ({ emit }),
+    });
     let tries = 0;
     const mesh = { send: async () => `try ${++tries} failed` };
     const mock = createMockRuntime({ services: [greeter], crypto, mesh });
-    greeter.running.emit(greeting, hello, { to: mock.peer("bob") });
+    mock.runtime.apiOf(greeter).emit(greeting, hello, { to: mock.peer("bob") });
     await mock.clock.advance(60_000);
     expect({ tries, logLines: mock.log.length }).toEqual(expected);
   },
@@ -47,9 +55,13 @@ async function startListener() {
   const rumour = ephemeral("rumour", words, { topic: "nara/plaza/rumour", perMinute: 10 });
   const thought = local("thought", words);
   const heard: string[] = [];
-  const listener = service("listener", [rumour, thought], (nara) => {
-    for (const each of [rumour, thought]) nara.on(each, ({ kind }) => void heard.push(kind));
-    return {};
+  const listener = builtInService({
+    name: "listener",
+    messages: [rumour, thought],
+    setup(nara) {
+      for (const each of [rumour, thought]) nara.on(each, ({ kind }) => void heard.push(kind));
+      return {};
+    },
   });
   const mock = createMockRuntime({ services: [listener], crypto });
   await mock.runtime.start();

@@ -10,7 +10,7 @@ import { accept, refuse } from "../base/outcome.ts";
 import type { Crypto } from "../base/ports.ts";
 import { decodeBase64 } from "../codec/base64.ts";
 import { createMockRuntime } from "../testing/mock-runtime.ts";
-import { type Service, service } from "./service.ts";
+import { builtInService, type Service } from "./service.ts";
 
 const crypto = createNobleCrypto();
 const store = {
@@ -36,9 +36,12 @@ test("a store message is handled, and its sender gets an acknowledgement", async
 test("a local message reaches all services with a handler for it", async () => {
   const stash = sampleStash();
   const heard: number[] = [];
-  const other = service("other", [], (nara) => {
-    nara.on(stashRecovered, ({ payload }) => void heard.push(payload.count));
-    return {};
+  const other = builtInService({
+    name: "other",
+    setup(nara) {
+      nara.on(stashRecovered, ({ payload }) => void heard.push(payload.count));
+      return {};
+    },
   });
   createMockRuntime({ services: [stash.service, other], crypto });
   stash.recovered(0);
@@ -119,10 +122,14 @@ test("a stranger, a repetition, an unknown kind and a newer version are refused 
 
 /** Alice calls bob, and waits for a stash:ack. */
 function callBob() {
-  const caller = service("caller", [stashStore, stashAck], ({ call }) => ({ call }));
+  const caller = builtInService({
+    name: "caller",
+    messages: [stashStore, stashAck],
+    setup: ({ call }) => ({ call }),
+  });
   const mock = createMockRuntime({ services: [caller], crypto });
   const bob = mock.peer("bob");
-  const answer = caller.running.call(stashStore, store, { to: bob, timeoutMs: 30_000 });
+  const answer = mock.runtime.apiOf(caller).call(stashStore, store, { to: bob, timeoutMs: 30_000 });
   const inReplyTo: string = JSON.parse(mock.sent[0]?.text ?? "{}").id;
   const ack = { owner_id: bob.id, stored_at: 1, success: true, reason: "" };
   return { mock, bob, answer, inReplyTo, ack };
@@ -153,15 +160,19 @@ test("a call without an answer times out, and one that cannot be sent contains t
   const asked: Promise<unknown>[] = [];
   const calling = (mesh?: { send(): Promise<string | undefined> }) => {
     let ask = (): void => {};
-    const caller = service("caller", [stashStore], (nara) => {
-      ask = () =>
-        void asked.push(
-          nara.call(stashStore, store, {
-            to: { name: "bob", id: "bob-id-0000" },
-            timeoutMs: 30_000,
-          }),
-        );
-      return {};
+    const caller = builtInService({
+      name: "caller",
+      messages: [stashStore],
+      setup(nara) {
+        ask = () =>
+          void asked.push(
+            nara.call(stashStore, store, {
+              to: { name: "bob", id: "bob-id-0000" },
+              timeoutMs: 30_000,
+            }),
+          );
+        return {};
+      },
     });
     const mock = createMockRuntime({ services: [caller], crypto, ...(mesh ? { mesh } : {}) });
     mock.peer("bob");
@@ -177,13 +188,16 @@ test("a call without an answer times out, and one that cannot be sent contains t
 test("when one service cannot start, those before it are stopped, in reverse", async () => {
   const diary: string[] = [];
   const named = (name: string, starts: boolean): Service =>
-    service(name, [], () => ({
-      start() {
-        diary.push(`${name} starts`);
-        return starts ? accept(undefined) : refuse("no coffee");
-      },
-      stop: () => void diary.push(`${name} stops`),
-    }));
+    builtInService({
+      name,
+      setup: () => ({
+        start() {
+          diary.push(`${name} starts`);
+          return starts ? accept(undefined) : refuse("no coffee");
+        },
+        stop: () => void diary.push(`${name} stops`),
+      }),
+    });
   const { runtime } = createMockRuntime({
     services: [named("one", true), named("two", true), named("three", false), named("four", true)],
     crypto,
@@ -193,11 +207,15 @@ test("when one service cannot start, those before it are stopped, in reverse", a
 });
 
 test("an exception in a handler is logged with the name of its service, and other handlers still run", async () => {
-  const clumsy = service("clumsy", [stashStore], (nara) => {
-    nara.on(stashStore, () => {
-      throw new Error("butterfingers");
-    });
-    return {};
+  const clumsy = builtInService({
+    name: "clumsy",
+    messages: [stashStore],
+    setup(nara) {
+      nara.on(stashStore, () => {
+        throw new Error("butterfingers");
+      });
+      return {};
+    },
   });
   const mock = createMockRuntime({ services: [clumsy], crypto });
   expect((await mock.deliver(mock.peer("bob"), stashStore, store)).type).toBe("accepted");
@@ -208,9 +226,13 @@ test("an exception in a handler is logged with the name of its service, and othe
 
 test("a message without a receiver is refused with the reason", () => {
   let outcome: unknown;
-  const lost = service("lost", [stashStore], (nara) => {
-    outcome = nara.emit(stashStore, store);
-    return {};
+  const lost = builtInService({
+    name: "lost",
+    messages: [stashStore],
+    setup(nara) {
+      outcome = nara.emit(stashStore, store);
+      return {};
+    },
   });
   createMockRuntime({ services: [lost], crypto });
   expect(outcome).toMatchObject({ ok: false, refusal: expect.stringContaining("toId is empty") });

@@ -11,20 +11,23 @@ import { service } from "./service.ts";
 import { type CommandsOf, command } from "./service-api.ts";
 
 const createCounter = () =>
-  service("counter", [], (nara) => {
-    let count = 0;
-    const add = (amount: number) => {
-      count += amount;
-      nara.viewChanged();
-      return accept(count);
-    };
-    return {
-      views: { count: () => count },
-      commands: {
-        add: command({ takes: [v.number()], sends: false, run: add }),
-        addAloud: command({ takes: [v.number()], sends: true, run: add }),
-      },
-    };
+  service({
+    name: "counter",
+    setup(nara) {
+      let count = 0;
+      const add = (amount: number) => {
+        count += amount;
+        nara.viewChanged();
+        return accept(count);
+      };
+      return {
+        views: { count: () => count },
+        commands: {
+          add: command({ takes: [v.number()], sends: false, run: add }),
+          addAloud: command({ takes: [v.number()], sends: true, run: add }),
+        },
+      };
+    },
   });
 type Counter = ReturnType<typeof createCounter>;
 
@@ -81,11 +84,11 @@ test("a change of a view is sent at once, and later changes together after half 
 
 test.each(["play", "stop"])("a service cannot take the name %s for a command", (name) => {
   const taking = command({ takes: [], sends: false, run: () => accept(null) });
-  const rude = service("rude", [], () => ({ commands: { [name]: taking } }));
+  const rude = service({ name: "rude", setup: () => ({ commands: { [name]: taking } }) });
   expect(() => createIdleNara([rude])).toThrow(name);
 });
 
 test("a service cannot take the name of another part of the view", () => {
-  const rude = service("rude", [], () => ({ views: { me: () => null } }));
+  const rude = service({ name: "rude", setup: () => ({ views: { me: () => null } }) });
   expect(() => createIdleNara([rude]).view()).toThrow("“me”");
 });

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { accept } from "../../base/outcome.ts";
 import { heyThere, heyTherePayload } from "../../events/presence.ts";
-import { service } from "../../runtime/service.ts";
+import { builtInService } from "../../runtime/service.ts";
 import { createMockRuntime, mockAddressOf } from "../../testing/mock-runtime.ts";
 import { createDiscovery } from "./discovery.ts";
 
@@ -16,20 +16,23 @@ const addressed = {
 
 /** A nara that finds bob, who answers its zine. @param saysHeyThere bob has just said hey_there */
 async function findBob(saysHeyThere: boolean) {
-  const gossip = service("gossip", [], (nara) => {
-    const discovery = createDiscovery({
-      nara,
-      neighbours: { neighbours: () => [], neighbour: () => undefined },
-      mode: () => "gossip",
-      onModeChange: () => () => {},
-      exchangeZine: async () => accept(undefined),
-    });
-    return {
-      start() {
-        discovery.start();
-        return accept(undefined);
-      },
-    };
+  const gossip = builtInService({
+    name: "gossip",
+    setup(nara) {
+      const discovery = createDiscovery({
+        nara,
+        neighbours: { neighbours: () => [], neighbour: () => undefined },
+        mode: () => "gossip",
+        onModeChange: () => () => {},
+        exchangeZine: async () => accept(undefined),
+      });
+      return {
+        start() {
+          discovery.start();
+          return accept(undefined);
+        },
+      };
+    },
   });
   const hints = async () => [
     { name: "bob", publicKey: mock.peer("bob").publicKey, meshIp: mockAddressOf("bob") },

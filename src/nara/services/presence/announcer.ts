@@ -21,33 +21,6 @@ import { newspaper } from "./messages.ts";
 import { newspaperStatusText } from "./newspaper.ts";
 import type { PresenceState } from "./state.ts";
 
-export interface Announcer {
-  plazaOpened(): void;
-  /** The machine slept. Others may think that this nara is gone, so it sends evidence. */
-  woke(): void;
-  /** The mesh address has changed. Sends a hey_there if others know an old address. */
-  meshChanged(): void;
-  /**
-   * Publishes a newspaper, so that this neighbour has the key that verifies the next message to it. It may
-   * have missed the hey_there, and can only ask for the key if this nara is on the mesh.
-   */
-  publishKeyFor(name: string): void;
-  /** A newcomer has sent a hey_there. Only a newspaper can tell it the nickname of this nara. */
-  neighbourArrived(): void;
-  /** To be called each second. Publishes a newspaper if others lack the nickname, and its pause is over. */
-  shareNickname(nickname: string): void;
-  sayChau(): void;
-  /** The nara goes on elsewhere, so neither it nor its relay says chau for it any more. */
-  omitChau(): void;
-  /** The nara may send messages again. */
-  endReadOnly(): void;
-  /**
-   * Why a chau of this nara that it has not said is false. Others believe the chau, so the nara
-   * sends evidence.
-   */
-  whyChauIsFalse(saidAtNs: bigint): DropReason | undefined;
-}
-
 /** Longest wait before the first hey_there (docs/reference/protocol/presence-and-life.md §3). */
 const joinJitterMs = 5000;
 /** Shortest time between two hey_theres (presence-and-life §2). */
@@ -86,7 +59,7 @@ const ageBadgesIn = (flair: string): string | undefined => flair.match(/🧓|�
 export function createAnnouncer(
   state: PresenceState,
   howdySender: Pick<HowdySender, "plazaOpened" | "heyThereSent">,
-): Announcer {
+) {
   const { nara, own, coordinator } = state;
   const { me, clock, random } = nara;
   let cancelJoining: Cancel = () => {};
@@ -173,7 +146,7 @@ export function createAnnouncer(
   };
 
   return {
-    plazaOpened() {
+    plazaOpened(): void {
       cancelJoining();
       howdySender.plazaOpened();
       // The last messages may have been lost with the old connection.
@@ -193,10 +166,12 @@ export function createAnnouncer(
         });
       });
     },
-    woke() {
+    /** The machine slept. Others may think that this nara is gone, so it sends evidence. */
+    woke(): void {
       if (nara.plazaIsOpen()) breakSilence();
     },
-    meshChanged() {
+    /** The mesh address has changed. Sends a hey_there if others know an old address. */
+    meshChanged(): void {
       cancelAddressChange();
       if (lastHeyThereMs === undefined) return;
       // The relay has no chau of a nara with a new tunnel.
@@ -206,13 +181,19 @@ export function createAnnouncer(
         if (nara.plazaIsOpen() && nara.mesh.address() !== announcedAddress) sendHeyThere();
       });
     },
-    publishKeyFor(name) {
+    /**
+     * Publishes a newspaper, so that this neighbour has the key that verifies the next message to it. It may
+     * have missed the hey_there, and can only ask for the key if this nara is on the mesh.
+     */
+    publishKeyFor(name: string): void {
       if (nara.mesh.address() === "" && mayPublishKey(name, 1)) publishNewspaper();
     },
-    neighbourArrived() {
+    /** A newcomer has sent a hey_there. Only a newspaper can tell it the nickname of this nara. */
+    neighbourArrived(): void {
       hasNewcomer = true;
     },
-    shareNickname(nickname) {
+    /** To be called each second. Publishes a newspaper if others lack the nickname, and its pause is over. */
+    shareNickname(nickname: string): void {
       if (publishedNickname === undefined || !nara.plazaIsOpen()) return;
       const isChanged = nickname !== publishedNickname;
       if (!isChanged && !(hasNewcomer && nickname !== "")) return;
@@ -220,16 +201,18 @@ export function createAnnouncer(
       const pauseMs = Math.max(nicknamePauseMs.least, crowd * nicknamePauseMs.perNeighbour);
       if (clock.monotonicMs() - lastNewspaperMs >= pauseMs) publishNewspaper();
     },
-    endReadOnly() {
+    /** The nara may send messages again. */
+    endReadOnly(): void {
       if (!canSend()) return;
       sendEvidenceFirst();
       nara.after(evidenceSeenAfterMs, sendHeyThere);
     },
-    omitChau() {
+    /** The nara goes on elsewhere, so neither it nor its relay says chau for it any more. */
+    omitChau(): void {
       omitsChau = true;
       keptChau.withdraw();
     },
-    sayChau() {
+    sayChau(): void {
       if (omitsChau) return;
       // Without a hey_there, nobody has the key that verifies the chau. Others would still pass it on
       // for minutes.
@@ -237,7 +220,11 @@ export function createAnnouncer(
       nara.emit(chau, chauPayload(me));
       keptChau.withdraw();
     },
-    whyChauIsFalse(saidAtNs) {
+    /**
+     * Why a chau of this nara that it has not said is false. Others believe the chau, so the nara
+     * sends evidence.
+     */
+    whyChauIsFalse(saidAtNs: bigint): DropReason | undefined {
       // After later evidence, nobody believes the chau. It may be from before this nara's start.
       if (lastEvidenceNs === undefined || saidAtNs < lastEvidenceNs) return undefined;
       sendEvidenceFirst();
@@ -265,17 +252,6 @@ const jitterMs = 10_000;
 export const evidenceDelayMs = (fraction: number): number =>
   evidencePeriodMs + (2 * fraction - 1) * jitterMs;
 
-/**
- * The chau that the relay keeps for this nara. The relay publishes it if the nara disappears, for
- * example because the browser quits. (docs/explanation/hosts.md)
- */
-export interface KeptChau {
-  /** Leaves a new chau with the relay now, and then regularly until `withdraw`. */
-  renew(): void;
-  /** The relay must not publish it any more. */
-  withdraw(): void;
-}
-
 const renewEveryMs = 15_000;
 /**
  * A chau only counts if it is later than everything that others report about this nara
@@ -284,7 +260,11 @@ const renewEveryMs = 15_000;
  */
 const aheadNs = 25_000_000_000n;
 
-export function createKeptChau(nara: ServiceContext): KeptChau {
+/**
+ * The chau that the relay keeps for this nara. The relay publishes it if the nara disappears, for
+ * example because the browser quits. (docs/explanation/hosts.md)
+ */
+export function createKeptChau(nara: ServiceContext) {
   const { leaveChau } = nara.mesh;
   if (leaveChau === undefined) return { renew: () => {}, withdraw: () => {} };
   let cancelNext: Cancel = () => {};
@@ -295,8 +275,10 @@ export function createKeptChau(nara: ServiceContext): KeptChau {
     if (signed.ok) leaveChau(encodeSyncEvent(signed.value));
   };
   return {
+    /** Leaves a new chau with the relay now, and then regularly until `withdraw`. */
     renew,
-    withdraw() {
+    /** The relay must not publish it any more. */
+    withdraw(): void {
       cancelNext();
       leaveChau("");
     },

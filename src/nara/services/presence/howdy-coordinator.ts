@@ -50,45 +50,6 @@ export type HowdyVerdict =
   /** Its sender has already answered this hey_there. */
   | "duplicate";
 
-export interface HowdyCoordinator {
-  /** A howdy has arrived, which is not verified yet. */
-  howdyArrived(howdy: { readonly from: string; readonly to: string }, nowMs: number): void;
-  /** Number of senders whose howdys to its author have arrived since this hey_there was sent, at most 10. */
-  arrivedHowdysFor(greeting: Greeting): number;
-  /**
-   * Records a verified hey_there, or one of this nara. A second one of the same nara replaces the
-   * first.
-   *
-   * @param enough howdys of others that make the answer of this nara unnecessary
-   * @param ageMs how long ago it was sent
-   */
-  startGreeting(target: string, nowMs: number, enough?: number, ageMs?: number): Greeting;
-  /** Counts a verified howdy of another nara. */
-  countHowdy(
-    howdy: {
-      readonly from: string;
-      readonly to: string;
-      readonly neighbours: readonly { readonly name: string }[];
-    },
-    nowMs: number,
-  ): HowdyVerdict;
-  /** Whether this nara has answered the last hey_there of `target`, or enough others have. */
-  isDecided(target: string): boolean;
-  /**
-   * False if this nara or enough others have answered, or if the greeting was replaced or is too
-   * old.
-   */
-  isWanted(greeting: Greeting, nowMs: number): boolean;
-  /** Records the answer of this nara. @returns its Seq, or undefined if the answer is not wanted */
-  answer(greeting: Greeting, nowMs: number): number | undefined;
-  /**
-   * Records a howdy that nobody asked for. It also answers a hey_there of `target`.
-   *
-   * @returns its Seq
-   */
-  introduce(target: string, nowMs: number): number;
-}
-
 /** How long a hey_there is remembered (docs/reference/protocol/presence-and-life.md §2). */
 const rememberedMs = 30_000;
 /** Hey_theres that are remembered at the same time. It is enough if 2000 naras restart together. */
@@ -105,8 +66,10 @@ interface OpenGreeting extends Greeting {
 const isDecided = ({ hasAnswered, howdyCount, enough }: OpenGreeting): boolean =>
   hasAnswered || howdyCount >= enough;
 
+export type HowdyCoordinator = ReturnType<typeof createHowdyCoordinator>;
+
 /** All times are monotonic milliseconds. */
-export function createHowdyCoordinator(): HowdyCoordinator {
+export function createHowdyCoordinator() {
   const greetings = new Map<string, OpenGreeting>();
   /** By target: the latest senders, each with the time of its howdy. */
   const arrivals = new BoundedMap<string, Map<string, number>>(maxGreetings);
@@ -125,15 +88,27 @@ export function createHowdyCoordinator(): HowdyCoordinator {
   };
 
   return {
-    howdyArrived({ from, to }, nowMs) {
+    /** A howdy has arrived, which is not verified yet. */
+    howdyArrived(
+      { from, to }: { readonly from: string; readonly to: string },
+      nowMs: number,
+    ): void {
       const senders = arrivals.get(to) ?? new BoundedMap<string, number>(enoughHowdys);
       // Copies, because a part of a string keeps the whole string in memory.
       senders.set(copyText(from), nowMs);
       arrivals.set(copyText(to), senders);
     },
-    arrivedHowdysFor: ({ target, sentAtMs }) =>
+    /** Number of senders whose howdys to its author have arrived since this hey_there was sent, at most 10. */
+    arrivedHowdysFor: ({ target, sentAtMs }: Greeting): number =>
       [...(arrivals.get(target)?.values() ?? [])].filter((atMs) => atMs >= sentAtMs).length,
-    startGreeting(target, nowMs, enough = enoughHowdys, ageMs = 0) {
+    /**
+     * Records a verified hey_there, or one of this nara. A second one of the same nara replaces the
+     * first.
+     *
+     * @param enough howdys of others that make the answer of this nara unnecessary
+     * @param ageMs how long ago it was sent
+     */
+    startGreeting(target: string, nowMs: number, enough = enoughHowdys, ageMs = 0): Greeting {
       const greeting: OpenGreeting = {
         target,
         mentioned: new Set(),
@@ -149,7 +124,15 @@ export function createHowdyCoordinator(): HowdyCoordinator {
       forgetOldGreetings(nowMs);
       return greeting;
     },
-    countHowdy(howdy, nowMs) {
+    /** Counts a verified howdy of another nara. */
+    countHowdy(
+      howdy: {
+        readonly from: string;
+        readonly to: string;
+        readonly neighbours: readonly { readonly name: string }[];
+      },
+      nowMs: number,
+    ): HowdyVerdict {
       forgetOldGreetings(nowMs);
       const greeting = greetings.get(howdy.to);
       if (greeting === undefined) return "stale";
@@ -160,19 +143,31 @@ export function createHowdyCoordinator(): HowdyCoordinator {
       for (const { name } of howdy.neighbours) greeting.mentioned.add(name);
       return "counted";
     },
-    isDecided(target) {
+    /** Whether this nara has answered the last hey_there of `target`, or enough others have. */
+    isDecided(target: string): boolean {
       const greeting = greetings.get(target);
       return greeting !== undefined && isDecided(greeting);
     },
-    isWanted: (greeting, nowMs) => findWanted(greeting, nowMs) !== undefined,
-    answer(wanted, nowMs) {
+    /**
+     * False if this nara or enough others have answered, or if the greeting was replaced or is too
+     * old.
+     */
+    isWanted: (greeting: Greeting, nowMs: number): boolean =>
+      findWanted(greeting, nowMs) !== undefined,
+    /** Records the answer of this nara. @returns its Seq, or undefined if the answer is not wanted */
+    answer(wanted: Greeting, nowMs: number): number | undefined {
       const greeting = findWanted(wanted, nowMs);
       if (greeting === undefined) return undefined;
       greeting.hasAnswered = true;
       greeting.howdyCount += 1;
       return Math.min(greeting.howdyCount, enoughHowdys);
     },
-    introduce(target, nowMs) {
+    /**
+     * Records a howdy that nobody asked for. It also answers a hey_there of `target`.
+     *
+     * @returns its Seq
+     */
+    introduce(target: string, nowMs: number): number {
       forgetOldGreetings(nowMs);
       const greeting = greetings.get(target);
       if (greeting === undefined || greeting.howdyCount >= enoughHowdys) return 1;

@@ -18,27 +18,6 @@ import {
 import { howdy } from "./messages.ts";
 import type { PresenceState } from "./state.ts";
 
-export interface HowdySender {
-  /** The plaza has opened. Others may have forgotten the id of this nara. */
-  plazaOpened(): void;
-  /**
-   * This nara has sent a hey_there. It sends no howdy before the first one. Otherwise Go naras, which
-   * may still remember an old chau, would count two restarts.
-   */
-  heyThereSent(): void;
-  /**
-   * Answers the hey_there of `target` after a delay, unless enough others do.
-   *
-   * @param ageMs how long ago the hey_there was sent
-   */
-  answer(target: string, ageMs: number): void;
-  /**
-   * Sends one howdy, unless this nara has sent any since the plaza opened. In a small village it goes to
-   * `to`, and in a crowd to a random neighbour.
-   */
-  introduceMyself(to: string): void;
-}
-
 /**
  * How long this nara waits for a hey_there to answer before it sends a howdy that nobody asked for.
  */
@@ -53,7 +32,9 @@ const recountAfterMs = 200;
 /** A timer that is later than this shows that the machine was suspended or overloaded. */
 const maxTimerLateMs = 500;
 
-export function createHowdySender(state: PresenceState): HowdySender {
+export type HowdySender = ReturnType<typeof createHowdySender>;
+
+export function createHowdySender(state: PresenceState) {
   const { nara, own, neighbourhood, coordinator } = state;
   const { me, clock, random } = nara;
   const budget = new TokenBucket(perMinute(answersPerMinute(1)), clock);
@@ -172,15 +153,25 @@ export function createHowdySender(state: PresenceState): HowdySender {
   };
 
   return {
-    plazaOpened() {
+    /** The plaza has opened. Others may have forgotten the id of this nara. */
+    plazaOpened(): void {
       hasSent = false;
     },
-    heyThereSent() {
+    /**
+     * This nara has sent a hey_there. It sends no howdy before the first one. Otherwise Go naras, which
+     * may still remember an old chau, would count two restarts.
+     */
+    heyThereSent(): void {
       if (firstHeyThereMs <= clock.monotonicMs()) return;
       firstHeyThereMs = clock.monotonicMs();
       if (lastAgeMs !== undefined) planEarlierAnswers();
     },
-    answer(target, ageMs) {
+    /**
+     * Answers the hey_there of `target` after a delay, unless enough others do.
+     *
+     * @param ageMs how long ago the hey_there was sent
+     */
+    answer(target: string, ageMs: number): void {
       const nowMs = clock.monotonicMs();
       if (lastAgeMs === undefined && firstHeyThereMs <= nowMs) planEarlierAnswers();
       lastAgeMs = ageMs;
@@ -199,7 +190,11 @@ export function createHowdySender(state: PresenceState): HowdySender {
       );
       awaitTurn(coordinator.startGreeting(target, nowMs, enough, ageMs), delayMs);
     },
-    introduceMyself(to) {
+    /**
+     * Sends one howdy, unless this nara has sent any since the plaza opened. In a small village it goes to
+     * `to`, and in a crowd to a random neighbour.
+     */
+    introduceMyself(to: string): void {
       // Go naras learn an id from the sender of a howdy, never from a hey_there (presence-and-life
       // §2).
       if (laterHeyTheres === 0 && onlineCount() <= volunteerCount) introduceTo(to);

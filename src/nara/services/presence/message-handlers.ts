@@ -296,16 +296,6 @@ export function startTimeConsensus(votes: readonly StartTimeVote[]): number | un
 }
 
 /**
- * Combines the start times that howdys name. They are not signed, so they count only while this nara trusts
- * everybody, and only if no report names a start (docs/reference/protocol/presence-and-life.md §2;
- * docs/reference/protocol/events-and-ledger.md §8, consensus.go).
- */
-export interface StartTimeVotes {
-  /** Of each voter, only the latest vote counts. @returns the start time of the subject by all votes, Unix seconds */
-  cast(subject: string, voter: string, vote: StartTimeVote): number;
-}
-
-/**
  * The largest weight of a vote, a month of uptime. With a larger one, a single liar could outweigh
  * all others. A month is also the age at which an aura stops changing (docs/reference/protocol/identity.md
  * §5).
@@ -314,10 +304,16 @@ const maxWeightS = 2_592_000;
 /** Ten howdys answer one hey_there, and each names ten naras (docs/reference/protocol/presence-and-life.md §2). */
 const max = { voters: 20, subjects: 200 };
 
-export function createStartTimeVotes(): StartTimeVotes {
+/**
+ * Combines the start times that howdys name. They are not signed, so they count only while this nara trusts
+ * everybody, and only if no report names a start (docs/reference/protocol/presence-and-life.md §2;
+ * docs/reference/protocol/events-and-ledger.md §8, consensus.go).
+ */
+export function createStartTimeVotes() {
   const bySubject = new BoundedMap<string, Map<string, StartTimeVote>>(max.subjects);
   return {
-    cast(subject, voter, { startTimeS, weightS }) {
+    /** Of each voter, only the latest vote counts. @returns the start time of the subject by all votes, Unix seconds */
+    cast(subject: string, voter: string, { startTimeS, weightS }: StartTimeVote): number {
       const votes = bySubject.get(subject) ?? new BoundedMap<string, StartTimeVote>(max.voters);
       bySubject.set(subject, votes);
       votes.set(voter, { startTimeS, weightS: Math.min(maxWeightS, weightS) });

@@ -60,23 +60,6 @@ export function decodeNewspaper(topic: string, json: string): Outcome<Newspaper,
   return accept({ from: author.value, status: status.value, statusText, signature });
 }
 
-/**
- * Remembers the uptimes in the newspapers of each author. Newspapers have no date, so somebody could
- * send an old one again to make its author look online.
- */
-export interface NewspaperMemory {
-  /**
-   * Whether this is probably no old newspaper: its uptime is longer than in all earlier ones, or it has
-   * grown by the time that has passed since one of the last ones. Without the second rule, one copy from
-   * before a reboot would make all true newspapers look old.
-   *
-   * @param nowS seconds on the monotonic clock
-   */
-  isLatest(from: string, uptimeS: number, nowS: number): boolean;
-  /** To be called when the author is no neighbour any more, or has sent a hey_there. */
-  forget(from: string): void;
-}
-
 interface HeardUptimes {
   readonly longestS: number;
   /** When the uptimes in the last newspapers began, in seconds on the monotonic clock. */
@@ -88,10 +71,23 @@ const maxStarts = 20;
 /** Newspapers arrive with different delays, and uptimes are measured some seconds earlier. */
 const startToleranceS = 10;
 
-export function createNewspaperMemory(): NewspaperMemory {
+export type NewspaperMemory = ReturnType<typeof createNewspaperMemory>;
+
+/**
+ * Remembers the uptimes in the newspapers of each author. Newspapers have no date, so somebody could
+ * send an old one again to make its author look online.
+ */
+export function createNewspaperMemory() {
   const heard = new Map<string, HeardUptimes>();
   return {
-    isLatest(from, uptimeS, nowS) {
+    /**
+     * Whether this is probably no old newspaper: its uptime is longer than in all earlier ones, or it has
+     * grown by the time that has passed since one of the last ones. Without the second rule, one copy from
+     * before a reboot would make all true newspapers look old.
+     *
+     * @param nowS seconds on the monotonic clock
+     */
+    isLatest(from: string, uptimeS: number, nowS: number): boolean {
       const { longestS, startsS } = heard.get(from) ?? { longestS: -1, startsS: [] };
       const startS = nowS - uptimeS;
       heard.set(from, {
@@ -101,6 +97,7 @@ export function createNewspaperMemory(): NewspaperMemory {
       const hasGrown = startsS.some((otherS) => Math.abs(otherS - startS) <= startToleranceS);
       return uptimeS > longestS || hasGrown;
     },
-    forget: (from) => void heard.delete(from),
+    /** To be called when the author is no neighbour any more, or has sent a hey_there. */
+    forget: (from: string): void => void heard.delete(from),
   };
 }

@@ -38,32 +38,6 @@ const unknownLoad = 0;
 /** Chattiness during quiet hours. Newspapers are published as rarely as possible. */
 const quietChattiness = 0;
 
-export interface OwnState {
-  /** Its life, in which `lastRestartS` is the start of the present run, as in the reference. */
-  life(): Life;
-  /** This nara has sent a hey_there or a newspaper. */
-  noteAnnouncement(): void;
-  /** During the first two minutes, a nara collects information and does not judge others. */
-  booting(): boolean;
-  /** Whole seconds since the start of this nara. */
-  uptimeS(): number;
-  chattiness(): number;
-  /** Whether these are quiet hours. */
-  isQuiet(): boolean;
-  /** The buzz in the Status. */
-  buzz(): number;
-  addBuzz(by: number): void;
-  /** Reduces the buzz by the time that has passed since the last call. */
-  reduceBuzz(): void;
-  aura(): Aura;
-  flair(): string;
-  /** The trend that this nara follows. */
-  trend(): Trend;
-  barrio(): Barrio;
-  barrioOf(neighbour: Neighbour): Barrio;
-  status(): NaraStatus;
-}
-
 /** What other services contribute to the Status. */
 export interface StatusSources {
   /** The coordinates on the map of round trips; undefined if there are none. */
@@ -74,11 +48,13 @@ export interface StatusSources {
   trend(): Trend;
 }
 
+export type OwnState = ReturnType<typeof createOwnState>;
+
 export function createOwnState(
   nara: ServiceContext,
   neighbourhood: Neighbourhood,
   sources: StatusSources,
-): OwnState {
+) {
   const { identity, settings } = nara;
   const { host, earlierLife } = settings;
   const { clock, ledger, lives, mesh } = nara;
@@ -163,19 +139,26 @@ export function createOwnState(
   };
 
   return {
+    /** Its life, in which `lastRestartS` is the start of the present run, as in the reference. */
     life,
-    noteAnnouncement() {
+    /** This nara has sent a hey_there or a newspaper. */
+    noteAnnouncement(): void {
       announcedAtS = nowS();
     },
+    /** During the first two minutes, a nara collects information and does not judge others. */
     booting,
-    uptimeS: () => Math.floor((clock.monotonicMs() - startedMs) / 1000),
+    /** Whole seconds since the start of this nara. */
+    uptimeS: (): number => Math.floor((clock.monotonicMs() - startedMs) / 1000),
     chattiness: currentChattiness,
+    /** Whether these are quiet hours. */
     isQuiet: isQuietNow,
-    buzz: () => published,
-    addBuzz(by) {
+    /** The buzz in the Status. */
+    buzz: (): number => published,
+    addBuzz(by: number): void {
       buzzCount = raiseBuzz(buzzCount, by);
     },
-    reduceBuzz() {
+    /** Reduces the buzz by the time that has passed since the last call. */
+    reduceBuzz(): void {
       const periods = Math.floor((clock.monotonicMs() - reducedAtMs) / (buzzPeriodS * 1000));
       if (periods === 0) return;
       reducedAtMs += periods * buzzPeriodS * 1000;
@@ -192,10 +175,11 @@ export function createOwnState(
     },
     aura,
     flair,
-    trend: () => sources.trend(),
+    /** The trend that this nara follows. */
+    trend: (): Trend => sources.trend(),
     barrio: ownBarrio,
-    barrioOf: (neighbour) => barrios.current()(locatedNara(neighbour)),
-    status() {
+    barrioOf: (neighbour: Neighbour): Barrio => barrios.current()(locatedNara(neighbour)),
+    status(): NaraStatus {
       const status = fullStatus();
       return settings.manners.stealth ? withoutDetails(status) : status;
     },
@@ -299,16 +283,6 @@ export const withoutDetails = (status: NaraStatus): NaraStatus => ({
   nickname: status.nickname,
 });
 
-/**
- * Remembers in which barrio each nara lives. Barrios are requested every ten seconds, but computing
- * one needs a hash. So it is computed again only when the nara has moved to another cell of the
- * grid, and once a day.
- */
-export interface BarrioCache {
-  /** @returns a function that finds the barrio of a nara, with the grid of this moment */
-  current(): (nara: LocatedNara) => Barrio;
-}
-
 interface CachedBarrio {
   /** Its cell of the grid; undefined if the nara has no coordinates. */
   readonly cell: Cell | undefined;
@@ -319,16 +293,22 @@ interface CachedBarrio {
 const maxEntries = 5_000;
 const dayNs = 86_400_000_000_000n;
 
+/**
+ * Remembers in which barrio each nara lives. Barrios are requested every ten seconds, but computing
+ * one needs a hash. So it is computed again only when the nara has moved to another cell of the
+ * grid, and once a day.
+ */
 export function createBarrioCache(
   clock: Pick<Clock, "nowNs">,
   roundTrips: Pick<RoundTrips, "gridMs">,
-): BarrioCache {
+) {
   const byName = new Map<string, CachedBarrio>();
   let day = -1n;
   let month = monthAt(clock.nowNs(), 0);
 
   return {
-    current() {
+    /** @returns a function that finds the barrio of a nara, with the grid of this moment */
+    current(): (nara: LocatedNara) => Barrio {
       const nowNs = clock.nowNs();
       if (nowNs / dayNs !== day || byName.size > maxEntries) {
         day = nowNs / dayNs;

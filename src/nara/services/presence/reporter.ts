@@ -9,21 +9,12 @@ import { missingChange, missingRestart, missingStart, reportsAbout } from "../..
 import type { ServiceContext } from "../../runtime/service.ts";
 import { zineSpanNs } from "../../sync/zine.ts";
 
-export interface Reporter {
-  /** The life of this nara has changed. */
-  note(name: string): void;
-  /** To be called every few seconds. */
-  report(): void;
-  /** The reports that were signed in the last five minutes. Their own times may be much earlier. */
-  recent(): readonly SyncEvent[];
-}
-
 /** Signing takes a millisecond, and one zine can say that hundreds of invented naras have come or left. */
 const maxReportsAtOnce = 15;
 /** By then, a nara has fetched what others know about starts and restarts. */
 const informedAfterMs = 150_000;
 
-export function createReporter(nara: ServiceContext): Reporter {
+export function createReporter(nara: ServiceContext) {
   const { me, clock, keyring, ledger, lives, listening, mesh, trust } = nara;
   /** The naras about which a report may be missing. */
   const unchecked = new Set<string>();
@@ -62,9 +53,12 @@ export function createReporter(nara: ServiceContext): Reporter {
   };
 
   return {
+    /** The life of this nara has changed. */
     note,
-    recent: () => signed.map(({ event }) => event),
-    report() {
+    /** The reports that were signed in the last five minutes. Their own times may be much earlier. */
+    recent: (): readonly SyncEvent[] => signed.map(({ event }) => event),
+    /** To be called every few seconds. */
+    report(): void {
       signed = signed.filter(({ atNs }) => atNs > clock.nowNs() - zineSpanNs);
       const isGuided = trust.isGuided();
       const isInformed =

@@ -3,7 +3,7 @@ import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { utf8 } from "../../codec/utf8.ts";
 import { social } from "../../events/social.ts";
 import { eventKinds } from "../../events/sync-event.ts";
-import { type ServiceContext, service } from "../../runtime/service.ts";
+import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { createMockRuntime } from "../../testing/mock-runtime.ts";
 
 const chilled = { agreeableness: 50, sociability: 50, chill: 90 };
@@ -18,10 +18,13 @@ const tease = (actor: string, reason: string) => ({
 async function listening() {
   const heard: string[] = [];
   const contexts: ServiceContext[] = [];
-  const listener = service("listener", [], (nara) => {
-    contexts.push(nara);
-    nara.on(social, ({ payload }) => void heard.push(payload.reason));
-    return {};
+  const listener = builtInService({
+    name: "listener",
+    setup(nara) {
+      contexts.push(nara);
+      nara.on(social, ({ payload }) => void heard.push(payload.reason));
+      return {};
+    },
   });
   const crypto = createNobleCrypto();
   const mock = createMockRuntime({ services: [listener], crypto, personality: chilled });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { msOf } from "../../base/nanoseconds.ts";
-import { type ServiceContext, service } from "../../runtime/service.ts";
+import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { createMockRuntime } from "../../testing/mock-runtime.ts";
 import { createKeeper, createNoteReturns } from "./keeper.ts";
 import { stashResponse } from "./messages.ts";
@@ -13,9 +13,13 @@ function scene(opensAtMs: number) {
   const startMs = 1_767_225_600_000;
   const mock = createMockRuntime({
     services: [
-      service("returns", [stashResponse], (context) => {
-        nara = context;
-        return {};
+      builtInService({
+        name: "returns",
+        messages: [stashResponse],
+        setup(context) {
+          nara = context;
+          return {};
+        },
       }),
     ],
     crypto: createNobleCrypto(),

@@ -4,7 +4,7 @@ import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import { accept, refuse } from "../../base/outcome.ts";
 import type { Sealed } from "../../identity/seal.ts";
-import { service } from "../../runtime/service.ts";
+import { builtInService } from "../../runtime/service.ts";
 import { createMockRuntime } from "../../testing/mock-runtime.ts";
 import type { ConfidantClient, ReturnedNote } from "./messages.ts";
 import { notePlaintext } from "./note.ts";
@@ -43,26 +43,29 @@ function startAmong(...names: readonly string[]) {
       }),
   };
   const candidates = () => [...online].map(candidate);
-  const owner = service("owner", [], (nara) => ({
-    copyOf: (text: string, savedAtMs: number) => ({
-      ...nara.seal(notePlaintext({ text, savedAtMs }, nara.me.id)),
-      storedAtS: 1,
+  const owner = builtInService({
+    name: "owner",
+    setup: (nara) => ({
+      copyOf: (text: string, savedAtMs: number) => ({
+        ...nara.seal(notePlaintext({ text, savedAtMs }, nara.me.id)),
+        storedAtS: 1,
+      }),
+      own: createOwnNote({
+        nara,
+        mayHaveNote: true,
+        confidantClient,
+        candidates,
+        askPlaza() {},
+        onRecovered() {},
+        onChange() {},
+      }),
     }),
-    own: createOwnNote({
-      nara,
-      mayHaveNote: true,
-      confidantClient,
-      candidates,
-      askPlaza() {},
-      onRecovered() {},
-      onChange() {},
-    }),
-  }));
-  const { clock } = createMockRuntime({ services: [owner], crypto: createNobleCrypto() });
-  const { own } = owner.running;
+  });
+  const { clock, runtime } = createMockRuntime({ services: [owner], crypto: createNobleCrypto() });
+  const { own } = runtime.apiOf(owner);
   own.connectionChanged();
   return {
-    copyOf: owner.running.copyOf,
+    copyOf: runtime.apiOf(owner).copyOf,
     ...{ own, clock, online, sent, copies, unreachable },
     confidants: () =>
       keepers(own.situation())
