@@ -28,7 +28,7 @@ import {
   roundPauseMs,
   trustedReceiverCount,
 } from "../../src/nara/services/gossip/gossip.ts";
-import { jobs, latestFromGuide } from "../../src/nara/services/history/jobs.ts";
+import { jobs, latestFromGuide } from "../../src/nara/services/history/policy.ts";
 import type { PullJob } from "../../src/nara/services/history/pull.ts";
 import { runInTurns } from "../../src/nara/sync/event-list.ts";
 import { eventsForRequest } from "../../src/nara/sync/shareable-events.ts";

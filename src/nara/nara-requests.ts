@@ -13,6 +13,7 @@ import type { Runtime } from "./runtime/runtime.ts";
 import type { NaraSettings } from "./runtime/settings.ts";
 import { coordinatesService } from "./services/coordinates.ts";
 import { gossipService } from "./services/gossip/gossip.ts";
+import { historyService } from "./services/history/history.ts";
 import { postcardsService } from "./services/postcards/postcards.ts";
 import { presenceService } from "./services/presence/presence.ts";
 import { listAcquaintances } from "./trust/acquaintances.ts";
@@ -40,8 +41,6 @@ export interface NaraRequestsParts {
   readonly settings: NaraSettings;
   /** See `NaraParts`. */
   readonly extraEndpoints: readonly CreateEndpoint[] | undefined;
-  /** Looks up the key of a nara, if it is unknown. */
-  lookUpKey(name: string): Promise<unknown>;
 }
 
 export interface NaraRequests {
@@ -53,9 +52,10 @@ export interface NaraRequests {
 }
 
 export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
-  const { ports, keyPair, runtime, services, settings, lookUpKey } = parts;
+  const { ports, keyPair, runtime, settings } = parts;
   const postcards = runtime.apiOf(postcardsService);
   const gossip = runtime.apiOf(gossipService);
+  const history = runtime.apiOf(historyService);
   const presence = runtime.apiOf(presenceService);
   const coordinates = runtime.apiOf(coordinatesService);
   const { mesh, keyring, ledger, projections, intake } = runtime;
@@ -87,12 +87,11 @@ export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
       return neighbour === undefined ? undefined : toMeshNeighbour(neighbour);
     },
     neighbours: () => presence.neighbours().map(toMeshNeighbour),
-    acquaintances: () =>
-      listAcquaintances(runtime).filter(({ name }) => services.guides.isChecked(name)),
+    acquaintances: () => listAcquaintances(runtime).filter(({ name }) => history.isChecked(name)),
     onSignOfLife: presence.signOfLife,
     onZine: gossip.countExchange,
     zineContents: gossip.zineContents,
-    lookUpKey,
+    resolveKey: mesh.resolveKey,
     countDrop: runtime.drops.count,
     receiveMessage: runtime.receiveFromPeer,
     // In read-only mode, the reference carries no postcards if it has no mesh of its own

@@ -16,18 +16,18 @@ import type { Identity } from "./identity/identity.ts";
 import { createVault } from "./identity/seal.ts";
 import { trimInSteps } from "./ledger/ledger.ts";
 import type { CreateEndpoint } from "./mesh/endpoints/endpoint.ts";
-import { createKeyLookup } from "./mesh/resolve-key.ts";
 import { createNaraRequests, type WebApiFactory } from "./nara-requests.ts";
 import { createNaraServices } from "./nara-services.ts";
-import { type Neighbour, reachableNeighbours } from "./neighbours/neighbour.ts";
+import type { Neighbour } from "./neighbours/neighbour.ts";
 import { createRuntime, type Runtime } from "./runtime/runtime.ts";
-import type { Service } from "./runtime/service.ts";
+import type { ApiOf, Service } from "./runtime/service.ts";
 import { asMethods, joinTables } from "./runtime/service-api.ts";
 import { createSettings, type EarlierLife, type SettingsOptions } from "./runtime/settings.ts";
 import { type Checkpoints, checkpointsService } from "./services/checkpoints/checkpoints.ts";
 import { coordinatesService } from "./services/coordinates.ts";
 import { gossipService } from "./services/gossip/gossip.ts";
-import type { OwnClout } from "./services/own-clout/own-clout.ts";
+import { historyService } from "./services/history/history.ts";
+import { ownCloutService } from "./services/own-clout/own-clout.ts";
 import { presenceService } from "./services/presence/presence.ts";
 import type { ServiceCommands } from "./services/service-list.ts";
 import { socialService } from "./services/social/social.ts";
@@ -101,7 +101,7 @@ export interface Nara extends MemoryOwner, ServiceCommands {
   /** Fetches the most important events since a time. @param sinceNs Unix nanoseconds */
   catchUp(sinceNs: bigint): void;
   /** Keeps the part `clout` of the view up to date. See services/own-clout/own-clout.ts. */
-  readonly followClout: OwnClout["follow"];
+  readonly followClout: ApiOf<typeof ownCloutService>["follow"];
   /** When it was born, its restarts and its uptime. */
   life(): EarlierLife;
   view(): NaraView;
@@ -132,12 +132,12 @@ export function createNara(parts: NaraParts): Nara {
           transport,
           isWebApiOn: requests.webApi() !== undefined,
           zines: runtime.apiOf(gossipService).counts(),
-          recoveryProgress: services.recovery.recoveryProgress(),
-          lastRecovery: services.recovery.lastRecovery(),
+          recoveryProgress: history.recoveryProgress(),
+          lastRecovery: history.lastRecovery(),
         },
         texts(),
       ),
-    clout: services.ownClout.view,
+    clout: ownClout.view,
   }));
   const services = createNaraServices({
     identity,
@@ -149,9 +149,6 @@ export function createNara(parts: NaraParts): Nara {
     extraServices: parts.extraServices ?? [],
   });
 
-  const lookUpKey = async (name: string): Promise<void> => {
-    if (!settings.manners.readOnly) await findKey(name);
-  };
   const runtime: Runtime = createRuntime({
     settings,
     vault: createVault(identity.soul.seed, ports.random),
@@ -179,21 +176,16 @@ export function createNara(parts: NaraParts): Nara {
     onDrop: feed.dropped,
     onIgnoredTease: feed.ignored,
     onConflict: feed.keyRefused,
-    onMissingKey: (name) => void lookUpKey(name),
   });
   const { ledger, mesh } = runtime;
   const presence = runtime.apiOf(presenceService);
+  const history = runtime.apiOf(historyService);
+  const ownClout = runtime.apiOf(ownCloutService);
   const stash = runtime.apiOf(stashService);
   presence.onOwnChange(feed.meChanged);
   presence.onNeighbourChange(feed.neighbourChanged);
   presence.onNeighbourForgotten(feed.neighbourGone);
   services.connect();
-  const findKey = createKeyLookup({
-    ...mesh,
-    keyring: runtime.keyring,
-    clock: ports.clock,
-    neighbours: () => reachableNeighbours(runtime, presence).map(({ name }) => name),
-  });
   const recall = createRecall({
     myName: identity.name,
     texts,
@@ -208,7 +200,7 @@ export function createNara(parts: NaraParts): Nara {
     arrivalOf: runtime.arrivalOf,
     place: runtime.apiOf(coordinatesService).place,
     giver: identity,
-    cloutOrder: services.ownClout.order,
+    cloutOrder: ownClout.order,
     mesh,
   });
   const requests = createNaraRequests({
@@ -218,7 +210,6 @@ export function createNara(parts: NaraParts): Nara {
     services,
     settings,
     extraEndpoints: parts.extraEndpoints,
-    lookUpKey,
   });
   requests.setWebApi(parts.webApi);
   /** For everything that the nara would have to send because its owner wants it. */
@@ -277,8 +268,8 @@ export function createNara(parts: NaraParts): Nara {
       presence.omitChau();
       return stop();
     },
-    catchUp: services.recovery.catchUp,
-    followClout: services.ownClout.follow,
+    catchUp: history.catchUp,
+    followClout: ownClout.follow,
     life() {
       const { startTimeS, restarts, lastRestartS, totalUptimeS } = presence.own.life();
       return { startTimeS, restarts, lastRestartS, totalUptimeS };

@@ -228,9 +228,9 @@ test("neighbours that redirect to each other are asked once each", async () => {
   }));
   await network.clock.pass({ minutes: 5 });
   const before = requestsToEve();
-  const finding = carol.runtime.mesh.resolution.find("nobody", ["eve", "bob"]);
+  const finding = carol.runtime.mesh.resolveKey("nobody");
   await network.clock.settle();
-  expect(await finding).toBeUndefined();
+  expect(await finding).toBe(false);
   expect(requestsToEve() - before).toBe(1);
 });
 

@@ -12,9 +12,9 @@ import {
   type SyncEvent,
   targetOf,
 } from "../events/sync-event.ts";
-import { createEvictionQueue, type EvictionQueue, type KnownNaras } from "./eviction-queue.ts";
+import { createEvictionQueue, type KnownNaras } from "./eviction-queue.ts";
 import { type EventTrust, trustAll } from "./ledger-types.ts";
-import { createNameIndex, type NameIndex } from "./name-index.ts";
+import { createNameIndex } from "./name-index.ts";
 import { type SamplePool, sampleImportance } from "./sample-pool.ts";
 import {
   createColumn,
@@ -27,56 +27,11 @@ import {
 } from "./slots.ts";
 import { isLarge } from "./untrusted-limits.ts";
 
-export interface EventStore
-  extends Pick<EvictionQueue, "nextToEvict" | "wouldBeEvictedFirst">,
-    Pick<
-      NameIndex,
-      | "byActor"
-      | "targeting"
-      | "checkpointsOf"
-      | "rivalsOf"
-      | "rivalCount"
-      | "countAbout"
-      | "matchNames"
-    > {
-  /** The slot of an id, or {@link noSlot}. */
-  find(id: string): number;
-  /** Adds an event. Its id must be new. */
-  add(event: SyncEvent, trust: EventTrust): void;
-  /** Removes the event from a slot that is in use. */
-  remove(slot: number): SyncEvent;
-  eventAt(slot: number): SyncEvent;
-  trustAt(slot: number): EventTrust;
-  /** Changes the vouchers of an event that is hearsay. `vouchers` must contain all earlier ones. */
-  setVouchers(slot: number, vouchers: readonly string[]): void;
-  size(): number;
-  vouchedSize(): number;
-  /** The slots of the hearsay for which the nara with this name vouches. */
-  vouchedBy(name: string): Iterable<number>;
-  criticalSize(): number;
-  /** Number of large events (untrusted-limits.ts). */
-  largeSize(): number;
-  sizeOf(kind: EventKindName): number;
-  /** All slots in order of arrival. */
-  all(): Iterable<number>;
-  /** All events in order of arrival. Faster than `all`, because it is called most often. */
-  events(): readonly SyncEvent[];
-  /** False for hearsay, and for reports of untrusted naras. */
-  mayShareAt(slot: number): boolean;
-  /** All events that may be shared. */
-  sharedSamplePool(): SamplePool;
-  countNaming(named: (name: string) => boolean, wanted: (event: SyncEvent) => boolean): number;
-  ofKind(kind: EventKindName): Iterable<number>;
-  about(name: string): Iterable<number>;
-  /** Slots of events later than `tsNs`, the oldest first. */
-  since(tsNs: bigint): Iterable<number>;
-  /** All slots, the newest first. @param upToNs later events are left out */
-  newestFirst(upToNs?: bigint): Iterable<number>;
-}
+export type EventStore = ReturnType<typeof createEventStore>;
 
 export const provenTrust: EventTrust = { proof: "proven", vouchers: [] };
 
-export function createEventStore(naras: KnownNaras): EventStore {
+export function createEventStore(naras: KnownNaras) {
   const { tierOf = trustAll } = naras;
   const events: (SyncEvent | undefined)[] = [];
   const freeSlots: number[] = [];
@@ -143,8 +98,10 @@ export function createEventStore(naras: KnownNaras): EventStore {
   });
 
   return {
+    /** The slot of an id, or {@link noSlot}. */
     find: ids.find,
-    add(event, trust) {
+    /** Adds an event. Its id must be new. */
+    add(event: SyncEvent, trust: EventTrust): void {
       shareTexts(event);
       const slot = freeSlots.pop() ?? events.length;
       events[slot] = event;
@@ -161,7 +118,8 @@ export function createEventStore(naras: KnownNaras): EventStore {
       if (priorityOf(event) === 0) criticalCount++;
       if (isLarge(event)) largeCount++;
     },
-    remove(slot) {
+    /** Removes the event from a slot that is in use. */
+    remove(slot: number): SyncEvent {
       const event = eventAt(slot);
       queue.remove(slot);
       timeline.remove(slot);
@@ -183,27 +141,34 @@ export function createEventStore(naras: KnownNaras): EventStore {
     },
     eventAt,
     trustAt,
+    /** False for hearsay, and for reports of untrusted naras. */
     mayShareAt,
+    /** Changes the vouchers of an event that is hearsay. `vouchers` must contain all earlier ones. */
     setVouchers,
     nextToEvict: queue.nextToEvict,
     wouldBeEvictedFirst: queue.wouldBeEvictedFirst,
     size: () => allSlots.size,
     vouchedSize: () => vouchers.size,
-    vouchedBy: (name) => slotsByVoucher.get(name) ?? [],
+    /** The slots of the hearsay for which the nara with this name vouches. */
+    vouchedBy: (name: string): Iterable<number> => slotsByVoucher.get(name) ?? [],
     criticalSize: () => criticalCount,
+    /** Number of large events (untrusted-limits.ts). */
     largeSize: () => largeCount,
-    sizeOf: (kind) => listOf(kind).size,
-    *all() {
+    sizeOf: (kind: EventKindName): number => listOf(kind).size,
+    /** All slots in order of arrival. */
+    *all(): Iterable<number> {
       for (let slot = allSlots.first; slot !== noSlot; slot = arrivalOrder.next(slot)) yield slot;
     },
-    events() {
+    /** All events in order of arrival. Faster than `all`, because it is called most often. */
+    events(): readonly SyncEvent[] {
       const all: SyncEvent[] = [];
       for (let slot = allSlots.first; slot !== noSlot; slot = arrivalOrder.next(slot)) {
         all.push(eventAt(slot));
       }
       return all;
     },
-    sharedSamplePool() {
+    /** All events that may be shared. */
+    sharedSamplePool(): SamplePool {
       const slots = timeline.toArray();
       return {
         size: slots.length,
@@ -215,7 +180,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
         [Symbol.iterator]: () => Array.from(slots.filter(mayShareAt), eventAt).values(),
       };
     },
-    countNaming(named, wanted) {
+    countNaming(named: (name: string) => boolean, wanted: (event: SyncEvent) => boolean): number {
       const isNamed = names.matchNames(named);
       let count = 0;
       for (let slot = allSlots.first; slot !== noSlot; slot = arrivalOrder.next(slot)) {
@@ -223,11 +188,11 @@ export function createEventStore(naras: KnownNaras): EventStore {
       }
       return count;
     },
-    *ofKind(kind) {
+    *ofKind(kind: EventKindName): Iterable<number> {
       const { first } = listOf(kind);
       for (let slot = first; slot !== noSlot; slot = kindOrder.next(slot)) yield slot;
     },
-    about(name) {
+    about(name: string): Iterable<number> {
       const received = [...names.targeting(name)];
       const acted = [...names.byActor(name)].filter((slot) => targetOf(eventAt(slot)) !== name);
       return [...received, ...acted].sort((left, right) => arrivals.at(left) - arrivals.at(right));
@@ -239,8 +204,10 @@ export function createEventStore(naras: KnownNaras): EventStore {
     rivalCount: names.rivalCount,
     countAbout: names.countAbout,
     matchNames: names.matchNames,
-    since: (tsNs) => timeline.from((slot) => eventAt(slot).tsNs > tsNs),
-    newestFirst: (upToNs) =>
+    /** Slots of events later than `tsNs`, the oldest first. */
+    since: (tsNs: bigint): Iterable<number> => timeline.from((slot) => eventAt(slot).tsNs > tsNs),
+    /** All slots, the newest first. @param upToNs later events are left out */
+    newestFirst: (upToNs?: bigint): Iterable<number> =>
       timeline.backwards(upToNs === undefined ? undefined : (slot) => eventAt(slot).tsNs > upToNs),
   };
 }

@@ -29,15 +29,6 @@ import { bringsKey, mentionsOf, priorityOf, type SyncEvent } from "../events/syn
 import { type EventTrust, isTrusted, trustAll } from "./ledger-types.ts";
 import { type Column, createSlotOrder } from "./slots.ts";
 
-export interface EvictionQueue {
-  add(slot: number, event: SyncEvent, trust: EventTrust): void;
-  remove(slot: number): void;
-  /** The slot whose event is forgotten next. */
-  nextToEvict(): number | undefined;
-  /** Whether this event would be forgotten before all others if it were added now. */
-  wouldBeEvictedFirst(event: SyncEvent, trust: EventTrust): boolean;
-}
-
 /** What the queue asks about the naras that an event names. By default, all are known and trusted. */
 export interface KnownNaras {
   /** Whether the key of this nara is known. */
@@ -45,7 +36,7 @@ export interface KnownNaras {
   readonly tierOf?: TierOf | undefined;
 }
 
-export interface EvictionParts extends KnownNaras {
+interface EvictionDeps extends KnownNaras {
   /** An empty column, in which the queue stores the rank of each slot. */
   readonly ranks: Column;
   /** Compares two slots by the time and the arrival of their events. */
@@ -78,7 +69,7 @@ const groupOfRank = (rank: number): number => Math.floor(rank / ranksPerGroup);
 const hasOwners = (index: number): boolean =>
   index === aboutNewcomers || index === aboutNewcomersThatStayed;
 
-export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
+export function createEvictionQueue(parts: EvictionDeps) {
   const { ranks, isBefore, eventAt, trustAt } = parts;
   const { isKnown = () => true, tierOf = trustAll } = parts;
   /** The newcomer to which the event in each slot belongs. Slots of other groups have no entry. */
@@ -189,8 +180,10 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   return {
     add,
     remove,
+    /** The slot whose event is forgotten next. */
     nextToEvict,
-    wouldBeEvictedFirst(event, trust) {
+    /** Whether this event would be forgotten before all others if it were added now. */
+    wouldBeEvictedFirst(event: SyncEvent, trust: EventTrust): boolean {
       const slot = nextToEvict();
       if (slot === undefined) return true;
       const { rank, owner } = placeOf(event, trust);
@@ -222,20 +215,13 @@ function priorityForNewcomer(event: SyncEvent, isByOther: boolean): number {
 }
 
 /** Counts the events of each newcomer, and knows which newcomer has most. */
-export interface NewcomerCounts {
-  /** @param change +1 or −1 */
-  count(name: string, change: 1 | -1): void;
-  /** Of several with the same number, the one that has had it for longest; undefined for none. */
-  nameWithMost(): string | undefined;
-}
-
-export function createNewcomerCounts(): NewcomerCounts {
+export function createNewcomerCounts() {
   const counts = new Map<string, number>();
   /** The names for each number of events. The last set is never empty. */
   const namesByCount: Set<string>[] = [new Set()];
 
   return {
-    count(name, change) {
+    count(name: string, change: 1 | -1): void {
       const before = counts.get(name) ?? 0;
       const after = before + change;
       namesByCount[before]?.delete(name);
@@ -246,6 +232,7 @@ export function createNewcomerCounts(): NewcomerCounts {
       }
       while (namesByCount.at(-1)?.size === 0) namesByCount.pop();
     },
-    nameWithMost: () => namesByCount.at(-1)?.values().next().value,
+    /** Of several with the same number, the one that has had it for longest; undefined for none. */
+    nameWithMost: (): string | undefined => namesByCount.at(-1)?.values().next().value,
   };
 }

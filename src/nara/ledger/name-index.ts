@@ -2,34 +2,6 @@
 import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import { createColumn, createSlotLists, emptyList, noSlot, type SlotList } from "./slots.ts";
 
-export interface NameIndex {
-  add(slot: number, event: SyncEvent): void;
-  /** The slot must have been added with this event. */
-  remove(slot: number, event: SyncEvent): void;
-  /** Slots of events whose actor has this name, in order of arrival. */
-  byActor(name: string): Iterable<number>;
-  /** Slots of events whose target has this name, in order of arrival. */
-  targeting(name: string): Iterable<number>;
-  /**
-   * Slots of the events with which a new event competes for a place, in order of arrival: for a
-   * ping the pings to the same target, for an observation those by the same observer about the same
-   * subject. Other events have no rivals.
-   */
-  rivalsOf(event: SyncEvent): Iterable<number>;
-  /** Number of events whose actor has this name, plus the number of those whose target has it. */
-  countAbout(name: string): number;
-  /** Number of rivals. */
-  rivalCount(event: SyncEvent): number;
-  /** Slots of checkpoints about this nara, in order of arrival. */
-  checkpointsOf(name: string): Iterable<number>;
-  /**
-   * Returns a function that tells whether the event in a slot has an actor, target or emitter whose
-   * name fits. `fits` is called once for each name, not for each slot. The function must be used
-   * before events are added or removed.
-   */
-  matchNames(fits: (name: string) => boolean): (slot: number) => boolean;
-}
-
 interface NameEntry {
   readonly number: number;
   /** Number of events that it signed, but of which it is neither actor nor target. */
@@ -42,7 +14,7 @@ interface NameEntry {
   readonly observedBy: Map<string, SlotList>;
 }
 
-export function createNameIndex(): NameIndex {
+export function createNameIndex() {
   const byName = new Map<string, NameEntry>();
   const actorLinks = createSlotLists();
   const targetLinks = createSlotLists();
@@ -98,7 +70,7 @@ export function createNameIndex(): NameIndex {
   };
 
   return {
-    add(slot, event) {
+    add(slot: number, event: SyncEvent): void {
       const actor = actorOf(event);
       const name = targetOf(event);
       const target = entryOf(name);
@@ -120,7 +92,8 @@ export function createNameIndex(): NameIndex {
       const list = sameKindList(event, target);
       if (list !== undefined) sameKindLinks.append(list, slot);
     },
-    remove(slot, event) {
+    /** The slot must have been added with this event. */
+    remove(slot: number, event: SyncEvent): void {
       const actor = actorOf(event);
       const name = targetOf(event);
       if (actor !== "") actorLinks.remove(entryOf(actor).asActor, slot);
@@ -136,7 +109,12 @@ export function createNameIndex(): NameIndex {
       deleteIfUnused(actor);
       deleteIfUnused(name);
     },
-    matchNames(fits) {
+    /**
+     * Returns a function that tells whether the event in a slot has an actor, target or emitter whose
+     * name fits. `fits` is called once for each name, not for each slot. The function must be used
+     * before events are added or removed.
+     */
+    matchNames(fits: (name: string) => boolean): (slot: number) => boolean {
       const isNamed = new Uint8Array(byName.size + freeNumbers.length + 1);
       for (const [name, { number }] of byName) if (name !== "" && fits(name)) isNamed[number] = 1;
       return (slot) =>
@@ -144,15 +122,28 @@ export function createNameIndex(): NameIndex {
         isNamed[actors.at(slot)] === 1 ||
         isNamed[emitters.at(slot)] === 1;
     },
-    byActor: (name) => walk(byName.get(name)?.asActor, actorLinks.next),
-    targeting: (name) => walk(byName.get(name)?.asTarget, targetLinks.next),
-    countAbout(name) {
+    /** Slots of events whose actor has this name, in order of arrival. */
+    byActor: (name: string): Iterable<number> => walk(byName.get(name)?.asActor, actorLinks.next),
+    /** Slots of events whose target has this name, in order of arrival. */
+    targeting: (name: string): Iterable<number> =>
+      walk(byName.get(name)?.asTarget, targetLinks.next),
+    /** Number of events whose actor has this name, plus the number of those whose target has it. */
+    countAbout(name: string): number {
       const entry = byName.get(name);
       return entry === undefined ? 0 : entry.asActor.size + entry.asTarget.size;
     },
-    rivalsOf: (event) => walk(rivalsIn(byName, event), sameKindLinks.next),
-    checkpointsOf: (name) => walk(byName.get(name)?.checkpoints, sameKindLinks.next),
-    rivalCount: (event) => rivalsIn(byName, event)?.size ?? 0,
+    /**
+     * Slots of the events with which a new event competes for a place, in order of arrival: for a
+     * ping the pings to the same target, for an observation those by the same observer about the same
+     * subject. Other events have no rivals.
+     */
+    rivalsOf: (event: SyncEvent): Iterable<number> =>
+      walk(rivalsIn(byName, event), sameKindLinks.next),
+    /** Slots of checkpoints about this nara, in order of arrival. */
+    checkpointsOf: (name: string): Iterable<number> =>
+      walk(byName.get(name)?.checkpoints, sameKindLinks.next),
+    /** Number of rivals. */
+    rivalCount: (event: SyncEvent): number => rivalsIn(byName, event)?.size ?? 0,
   };
 }
 

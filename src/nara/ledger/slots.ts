@@ -3,11 +3,7 @@
  * slot numbers in typed arrays instead of objects: columns, linked lists, a sorted list and a hash table.
  */
 
-/** Stores one number for each slot in a typed array. */
-export interface Column {
-  at(slot: number): number;
-  set(slot: number, value: number): void;
-}
+export type Column = ReturnType<typeof createColumn>;
 
 type Numbers = Int32Array | Float64Array | Uint8Array;
 
@@ -16,14 +12,16 @@ const firstLength = 1024;
 const longLength = 16_384;
 
 /**
+ * Stores one number for each slot in a typed array.
+ *
  * The column grows when a slot after its end is set. Copying it is fast, and long columns grow
  * little, so that they waste little memory.
  */
-export function createColumn(Kind: new (length: number) => Numbers): Column {
+export function createColumn(Kind: new (length: number) => Numbers) {
   let numbers = new Kind(firstLength);
   return {
-    at: (slot) => numbers[slot] ?? 0,
-    set(slot, value) {
+    at: (slot: number): number => numbers[slot] ?? 0,
+    set(slot: number, value: number): void {
       if (slot >= numbers.length) {
         const { length } = numbers;
         const growth = length < longLength ? length >> 1 : length >> 3;
@@ -50,22 +48,14 @@ export const emptyList = (): SlotList => ({ first: noSlot, last: noSlot, size: 0
 /**
  * Linked lists of slots in order of arrival. The links of all lists are stored in two columns,
  * which takes eight bytes for each slot. Any slot can be removed in constant time. A slot can be in
- * only one list of the same `SlotLists`.
+ * only one list of the same set.
  */
-export interface SlotLists {
-  append(list: SlotList, slot: number): void;
-  /** The slot must be in this list. */
-  remove(list: SlotList, slot: number): void;
-  /** The next slot in the list; {@link noSlot} at the end. */
-  next(slot: number): number;
-}
-
-export function createSlotLists(): SlotLists {
+export function createSlotLists() {
   const before = createColumn(Int32Array);
   const after = createColumn(Int32Array);
 
   return {
-    append(list, slot) {
+    append(list: SlotList, slot: number): void {
       before.set(slot, list.last);
       after.set(slot, noSlot);
       if (list.last === noSlot) list.first = slot;
@@ -73,7 +63,8 @@ export function createSlotLists(): SlotLists {
       list.last = slot;
       list.size++;
     },
-    remove(list, slot) {
+    /** The slot must be in this list. */
+    remove(list: SlotList, slot: number): void {
       const previous = before.at(slot);
       const next = after.at(slot);
       if (previous === noSlot) list.first = next;
@@ -82,33 +73,12 @@ export function createSlotLists(): SlotLists {
       else before.set(next, previous);
       list.size--;
     },
-    next: (slot) => after.at(slot),
+    /** The next slot in the list; {@link noSlot} at the end. */
+    next: (slot: number): number => after.at(slot),
   };
 }
 
-/**
- * A sorted list of slots, divided into chunks. Adding or removing a slot takes two binary searches
- * and moves at most one chunk, for any number of slots.
- */
-export interface SlotOrder {
-  add(slot: number): void;
-  /** The slot must have been added, and its order must not have changed since. */
-  remove(slot: number): void;
-  /** @param isReached as in `from`. Without it, the result is the first slot of all. */
-  first(isReached?: (slot: number) => boolean): number | undefined;
-  /**
-   * The slots from the first one for which `isReached` returns true. It must return true for all
-   * slots after that one, too.
-   */
-  from(isReached: (slot: number) => boolean): Iterable<number>;
-  /**
-   * The slots in reverse order, beginning with the last one for which `isBeyond` returns false. It
-   * must return true for all slots after that one.
-   */
-  backwards(isBeyond?: (slot: number) => boolean): Iterable<number>;
-  /** A copy of all slots. */
-  toArray(): Int32Array;
-}
+export type SlotOrder = ReturnType<typeof createSlotOrder>;
 
 interface SlotChunk {
   readonly slots: Int32Array;
@@ -118,8 +88,13 @@ interface SlotChunk {
 /** With this length there are few chunks, and moving one takes little time. */
 const chunkLength = 512;
 
-/** @param isBefore whether `left` comes before `right`, for any two different slots */
-export function createSlotOrder(isBefore: (left: number, right: number) => boolean): SlotOrder {
+/**
+ * A sorted list of slots, divided into chunks. Adding or removing a slot takes two binary searches
+ * and moves at most one chunk, for any number of slots.
+ *
+ * @param isBefore whether `left` comes before `right`, for any two different slots
+ */
+export function createSlotOrder(isBefore: (left: number, right: number) => boolean) {
   /** No chunk is empty. */
   const chunks: SlotChunk[] = [];
 
@@ -173,12 +148,13 @@ export function createSlotOrder(isBefore: (left: number, right: number) => boole
   };
 
   return {
-    add(slot) {
+    add(slot: number): void {
       const last = chunks.at(-1);
       if (last === undefined || !isBefore(slot, slotAt(last, last.size - 1))) append(slot, last);
       else insert(slot);
     },
-    remove(slot) {
+    /** The slot must have been added, and its order must not have changed since. */
+    remove(slot: number): void {
       // A full ledger mostly removes the first slot.
       const index = slot === slotAt(chunks[0], 0) ? 0 : chunkFor(slot);
       const chunk = chunks[index];
@@ -191,7 +167,8 @@ export function createSlotOrder(isBefore: (left: number, right: number) => boole
       if (chunk.size === 0) chunks.splice(index, 1);
       else joinWithNext(index);
     },
-    first(isReached) {
+    /** @param isReached as in `from`. Without it, the result is the first slot of all. */
+    first(isReached?: (slot: number) => boolean): number | undefined {
       if (isReached === undefined) return chunks[0]?.slots[0];
       const after = firstIndex(chunks.length, (index) => isReached(slotAt(chunks[index], 0)));
       const chunk = chunks[after - 1];
@@ -200,7 +177,11 @@ export function createSlotOrder(isBefore: (left: number, right: number) => boole
         ? chunk.slots[place]
         : chunks[after]?.slots[0];
     },
-    *from(isReached) {
+    /**
+     * The slots from the first one for which `isReached` returns true. It must return true for all
+     * slots after that one, too.
+     */
+    *from(isReached: (slot: number) => boolean): Iterable<number> {
       const after = firstIndex(chunks.length, (index) => isReached(slotAt(chunks[index], 0)));
       const begin = Math.max(0, after - 1);
       for (let index = begin; index < chunks.length; index++) {
@@ -209,7 +190,11 @@ export function createSlotOrder(isBefore: (left: number, right: number) => boole
         yield* chunk.slots.subarray(place, chunk.size);
       }
     },
-    *backwards(isBeyond = () => false) {
+    /**
+     * The slots in reverse order, beginning with the last one for which `isBeyond` returns false. It
+     * must return true for all slots after that one.
+     */
+    *backwards(isBeyond: (slot: number) => boolean = () => false): Iterable<number> {
       const end = firstIndex(chunks.length, (index) => isBeyond(slotAt(chunks[index], 0)));
       for (let index = end - 1; index >= 0; index--) {
         const chunk = chunks[index] ?? emptyChunk();
@@ -217,7 +202,8 @@ export function createSlotOrder(isBefore: (left: number, right: number) => boole
         for (let place = size - 1; place >= 0; place--) yield slotAt(chunk, place);
       }
     },
-    toArray() {
+    /** A copy of all slots. */
+    toArray(): Int32Array {
       const all = new Int32Array(chunks.reduce((sum, { size }) => sum + size, 0));
       let offset = 0;
       for (const { slots, size } of chunks) {
@@ -251,24 +237,16 @@ export function firstIndex(end: number, isReached: (index: number) => boolean): 
   return low;
 }
 
+const firstTableLength = 1024;
+
 /**
  * Finds the slot of an id. It is a hash table with open addressing. The ids are hashes themselves,
  * so their first digits are the key. It needs a few bytes for each event. A `Map` would rebuild
  * itself now and then while events are added and removed, and block the nara for that time.
+ *
+ * @param idOf returns the id of a slot that was added
  */
-export interface IdIndex {
-  /** {@link noSlot} if the id is unknown. */
-  find(id: string): number;
-  /** The id must not have been added yet. */
-  add(id: string, slot: number): void;
-  /** The id must have been added. */
-  remove(id: string): void;
-}
-
-const firstTableLength = 1024;
-
-/** @param idOf returns the id of a slot that was added */
-export function createIdIndex(idOf: (slot: number) => string): IdIndex {
+export function createIdIndex(idOf: (slot: number) => string) {
   let slots = new Int32Array(firstTableLength).fill(noSlot);
   /**
    * Hash of the id at the same index. Most different ids can be distinguished by it without calling
@@ -309,13 +287,16 @@ export function createIdIndex(idOf: (slot: number) => string): IdIndex {
   };
 
   return {
-    find: (id) => slots[placeOf(id, hashOf(id))] ?? noSlot,
-    add(id, slot) {
+    /** {@link noSlot} if the id is unknown. */
+    find: (id: string): number => slots[placeOf(id, hashOf(id))] ?? noSlot,
+    /** The id must not have been added yet. */
+    add(id: string, slot: number): void {
       if (++size * 4 > slots.length * 3) grow();
       const hash = hashOf(id);
       put(placeOf(id, hash), slot, hash);
     },
-    remove(id) {
+    /** The id must have been added. */
+    remove(id: string): void {
       const mask = slots.length - 1;
       let gap = placeOf(id, hashOf(id));
       let place = gap;

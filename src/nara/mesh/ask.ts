@@ -63,7 +63,7 @@ export interface AskRefusal {
 export const isOverloaded = (status: number | undefined): boolean =>
   status === 429 || (status !== undefined && status >= 500);
 
-export interface AskParts {
+export interface AskDeps {
   readonly send: MeshSend;
   readonly me: Author;
   readonly keyring: Pick<Keyring, "keyOf" | "confirm">;
@@ -98,8 +98,8 @@ const maxOpenQuestions = 64;
 /** Length of the part of a refusal that is used. */
 const maxReasonLength = 200;
 
-export function createAsk(parts: AskParts): Ask {
-  const { me, keyring, clock, crypto, peers, countDrop = () => {} } = parts;
+export function createAsk(deps: AskDeps): Ask {
+  const { me, keyring, clock, crypto, peers, countDrop = () => {} } = deps;
   let openQuestions = 0;
 
   const requestOf = (question: MeshQuestion): MeshRequest => {
@@ -131,7 +131,7 @@ export function createAsk(parts: AskParts): Ask {
     }
     const nowNs = clock.nowNs();
     const aheadMs = Number(nowNs / 1_000_000n - signedBy.atMs);
-    parts.noteSkew?.(name, aheadMs);
+    deps.noteSkew?.(name, aheadMs);
     if (isFresh(signedBy, nowNs)) return undefined;
     const reason = aheadMs > 0 ? "stale" : "future";
     return { reason, why: `the clock of ${name} differs too much from the clock of this nara` };
@@ -145,7 +145,7 @@ export function createAsk(parts: AskParts): Ask {
     const sent = await withDeadline(
       clock,
       question,
-      (question.send ?? parts.send)(meshUrl(address), requestOf(question), question),
+      (question.send ?? deps.send)(meshUrl(address), requestOf(question), question),
     );
     if (!sent.ok) {
       if (sent.refusal.type === "too_large") countDrop("too_large");

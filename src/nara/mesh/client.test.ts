@@ -19,7 +19,7 @@ import { createVirtualClock, type VirtualClock } from "../testing/virtual-clock.
 import { signResponse } from "./auth.ts";
 import { createMeshClient, type MeshClient } from "./client.ts";
 import { createPeerRegistry, maxPeers, type PeerRegistry } from "./peers.ts";
-import { createResolution } from "./resolve-key.ts";
+import { createKeyResolver } from "./resolve-key.ts";
 
 const alice = personNamed("alice");
 const bob = personNamed("bob");
@@ -314,8 +314,17 @@ describe("addresses that alice uses", () => {
 
 describe("a nara that alice does not know", () => {
   const dave = personNamed("dave");
-  const find = (names: readonly string[]) => createResolutionOf().find("dave", names);
-  const createResolutionOf = () => createResolution({ me: "alice", client, clock });
+  /** Asks bob. Nobody confirms a key, so only the search is tested. */
+  const resolverWith = (askAboutPeer: MeshClient["askAboutPeer"]) =>
+    createKeyResolver({
+      me: "alice",
+      clock,
+      peers,
+      keyring: naraOf(alice).keyring,
+      client: { askAboutPeer, ping: async () => refuse({ type: "timeout", why: "dave is away" }) },
+      hints: async () => [],
+      neighbours: () => ["bob"],
+    });
 
   test("is searched from one neighbour to the next", async () => {
     const carolIsThere = { name: "carol", meshIp: carolsIp, isOnline: true };
@@ -323,11 +332,8 @@ describe("a nara that alice does not know", () => {
     peers.addHint("carol", carolsIp);
     const daveIsThere = { name: "dave", meshIp: "100.64.0.4", isOnline: false };
     mesh.join(carolsIp).serve(naraOf(carol, { known: [dave], neighbours: [daveIsThere] }).ask);
-    expect(await soon(find(["bob"]))).toEqual({
-      by: "carol",
-      publicKey: dave.publicKey,
-      meshIp: "100.64.0.4",
-    });
+    await soon(resolverWith(client.askAboutPeer)("dave"));
+    expect(peers.addressesOf("dave")).toEqual(["100.64.0.4"]);
     expect(mesh.traffic.map(({ request }) => request.target)).toEqual([
       "/peer/query?target=dave&asked=alice,bob",
       "/peer/query?target=dave&asked=alice,bob,carol",
@@ -336,23 +342,14 @@ describe("a nara that alice does not know", () => {
 
   test("is given up after nine neighbours, and searched again after ten minutes", async () => {
     let asked = 0;
-    const resolution = createResolution({
-      me: "alice",
-      clock,
-      client: {
-        askAboutPeer: async () => {
-          asked++;
-          return accept({ type: "ask", name: `n${asked}` });
-        },
-      },
-    });
-    expect(await resolution.find("dave", ["bob"])).toBeUndefined();
+    const resolveKey = resolverWith(async () => accept({ type: "ask", name: `n${++asked}` }));
+    expect(await resolveKey("dave")).toBe(false);
     expect(asked).toBe(9);
     await clock.advance(599_999);
-    expect(await resolution.find("dave", ["bob"])).toBeUndefined();
+    expect(await resolveKey("dave")).toBe(false);
     expect(asked).toBe(9);
     await clock.advance(1);
-    await resolution.find("dave", ["bob"]);
+    await resolveKey("dave");
     expect(asked).toBe(18);
   });
 
@@ -360,9 +357,10 @@ describe("a nara that alice does not know", () => {
     bobsDoor.serve(async () => ({
       status: 200,
       headers: new Map(),
-      body: utf8('{"target":"dave","public_key":"AAAA"}'),
+      body: utf8('{"target":"dave","public_key":"AAAA","mesh_ip":"100.64.0.4"}'),
     }));
-    expect(await soon(find(["bob"]))).toBeUndefined();
+    expect(await soon(resolverWith(client.askAboutPeer)("dave"))).toBe(false);
+    expect(peers.addressesOf("dave")).toEqual([]);
   });
 });
 

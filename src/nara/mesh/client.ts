@@ -24,7 +24,7 @@ import {
   zineClaim,
 } from "../sync/zine.ts";
 import { verifyListAndConfirmName } from "../trust/keyring.ts";
-import { type Ask, type AskParts, type AskRefusal, createAsk, type MeshQuestion } from "./ask.ts";
+import { type Ask, type AskDeps, type AskRefusal, createAsk, type MeshQuestion } from "./ask.ts";
 import {
   coordinatesAnswer,
   peerAnswer,
@@ -66,42 +66,7 @@ export interface SyncQuestion {
 
 type PeerReply<Value> = Promise<Outcome<Value, AskRefusal>>;
 
-export interface MeshClient {
-  ping(name: string): PeerReply<PingResult>;
-  /**
-   * Pings a peer only at its proven address. Nobody signs the answer, so an answer from elsewhere
-   * does not show that the peer is online.
-   */
-  pingProvenAddress(name: string): PeerReply<PingResult>;
-  /** Undefined if the peer has no coordinates. */
-  fetchCoordinates(name: string): PeerReply<Coordinate | undefined>;
-  /**
-   * Asks `name` for the key and address of `target`.
-   *
-   * @param asked the naras that were asked before, this one included
-   */
-  askAboutPeer(name: string, target: string, asked: readonly string[]): PeerReply<PeerHint>;
-  /** Fetches events. The peer has signed the list as a whole. Each event must still be verified. */
-  fetchEvents(name: string, question: SyncQuestion): PeerReply<SyncResponse>;
-  /**
-   * Sends a zine with these events, and returns the zine that the peer sends back. It is signed and
-   * recent.
-   */
-  exchangeZine(name: string, mine: readonly PrintedEvent[]): PeerReply<Zine>;
-  /** Sends one event. Returns false if the peer knows it already or is not interested in it. */
-  sendEvent(name: string, event: SyncEvent): PeerReply<boolean>;
-  /** Sends a postcard to its next carrier. A refusal contains the reason that the peer gives. */
-  relayPostcard(name: string, card: Postcard): PeerReply<void>;
-  /** Sends a runtime message. Resolves with the reason if it could not be sent, else with undefined. */
-  sendMessage(toId: string, message: string, name: string): Promise<string | undefined>;
-  /** Asks a guide what it knows about others (`/acquaintances`) or thinks of them (`/clout`). Go naras do not answer this. */
-  askGuide<Value>(
-    name: string,
-    path: "/acquaintances" | "/clout",
-    answer: GoType<Value>,
-    query?: string,
-  ): PeerReply<Value>;
-}
+export type MeshClient = ReturnType<typeof createMeshClient>;
 
 /** For the whole request (§1). */
 const questionTimeoutMs = 5000;
@@ -113,7 +78,7 @@ const batch = { deadlineMs: deliveryTimeoutMs, maxBodyBytes: maxBatchBytes };
 
 const success = struct({ from: text, success: bool });
 
-export interface MeshClientParts extends AskParts {
+export interface MeshClientDeps extends AskDeps {
   readonly transport?: Pick<MeshTransport, "askForList">;
   /**
    * In read-only mode, the nara sends no requests. Runtime messages are still sent, because `emit`
@@ -122,18 +87,18 @@ export interface MeshClientParts extends AskParts {
   isReadOnly?(): boolean;
 }
 
-export function createMeshClient(parts: MeshClientParts): MeshClient {
-  const { me, keyring, clock } = parts;
-  const askEvenIfReadOnly = createAsk(parts);
+export function createMeshClient(deps: MeshClientDeps) {
+  const { me, keyring, clock } = deps;
+  const askEvenIfReadOnly = createAsk(deps);
   const ask: Ask = async (name, question) =>
-    parts.isReadOnly?.() === true
+    deps.isReadOnly?.() === true
       ? refuse({ type: "read_only", why: "this nara is in read-only mode" })
       : askEvenIfReadOnly(name, question);
 
-  const askForList = parts.transport?.askForList ?? ((askNow) => askNow({}));
+  const askForList = deps.transport?.askForList ?? ((askNow) => askNow({}));
 
   const untrusted = (reason: DropReason, why: string) => {
-    parts.countDrop?.(reason);
+    deps.countDrop?.(reason);
     return refuse<AskRefusal>({ type: "untrusted", why });
   };
   const unreadable = (what: string, reason: JsonRefusal) =>
@@ -190,15 +155,30 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
   };
 
   return {
-    ping: (name) => ping(name, get("/ping")),
-    pingProvenAddress: (name) => ping(name, { ...get("/ping"), onlyProvenAddress: true }),
+    ping: (name: string): PeerReply<PingResult> => ping(name, get("/ping")),
+    /**
+     * Pings a peer only at its proven address. Nobody signs the answer, so an answer from elsewhere
+     * does not show that the peer is online.
+     */
+    pingProvenAddress: (name: string): PeerReply<PingResult> =>
+      ping(name, { ...get("/ping"), onlyProvenAddress: true }),
 
-    async fetchCoordinates(name) {
+    /** Undefined if the peer has no coordinates. */
+    async fetchCoordinates(name: string): PeerReply<Coordinate | undefined> {
       const answer = await askJson(name, coordinatesAnswer, get("/coordinates"));
       return answer.ok ? accept(answer.value.coordinates) : answer;
     },
 
-    async askAboutPeer(name, target, asked) {
+    /**
+     * Asks `name` for the key and address of `target`.
+     *
+     * @param asked the naras that were asked before, this one included
+     */
+    async askAboutPeer(
+      name: string,
+      target: string,
+      asked: readonly string[],
+    ): PeerReply<PeerHint> {
       const names = asked.map(encodeURIComponent).join(",");
       const query = `target=${encodeURIComponent(target)}&asked=${names}`;
       const answer = await ask(name, { ...get("/peer/query"), query });
@@ -215,7 +195,8 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
       return accept({ type: "known", publicKey, meshIp });
     },
 
-    fetchEvents: (name, question) =>
+    /** Fetches events. The peer has signed the list as a whole. Each event must still be verified. */
+    fetchEvents: (name: string, question: SyncQuestion): PeerReply<SyncResponse> =>
       askForList(async (hostHooks) => {
         const body = encodeGo(syncRequest, toSyncRequest(me.name, question));
         const request = { ...post("/events/sync", body), ...hostHooks };
@@ -225,35 +206,39 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
           return untrusted("not_its_author", `the list of events is from ${read.value.from}`);
         }
         if (
-          !(await verifyListAndConfirmName(parts, name, (key) =>
-            syncResponseClaim(read.value, key),
-          ))
+          !(await verifyListAndConfirmName(deps, name, (key) => syncResponseClaim(read.value, key)))
         ) {
           return untrusted("invalid_signature", "the signature of the list of events is invalid");
         }
         return read;
       }),
 
-    exchangeZine: (name, mine) =>
+    /**
+     * Sends a zine with these events, and returns the zine that the peer sends back. It is signed and
+     * recent.
+     */
+    exchangeZine: (name: string, mine: readonly PrintedEvent[]): PeerReply<Zine> =>
       askForList(async (hostHooks) => {
         const request = { ...post("/gossip/zine", zineOf(mine)), ...hostHooks };
         const read = await askAndRead(name, request, readZine, "zine");
         if (!read.ok) return read;
         const verdict = checkZine(read.value, name, clock.nowNs());
         if (!verdict.ok) return untrusted(verdict.refusal, `the zine is ${verdict.refusal}`);
-        if (!(await verifyListAndConfirmName(parts, name, (key) => zineClaim(read.value, key)))) {
+        if (!(await verifyListAndConfirmName(deps, name, (key) => zineClaim(read.value, key)))) {
           return untrusted("invalid_signature", "the signature of the zine is invalid");
         }
         return read;
       }),
 
-    async sendEvent(name, event) {
+    /** Sends one event. Returns false if the peer knows it already or is not interested in it. */
+    async sendEvent(name: string, event: SyncEvent): PeerReply<boolean> {
       const question = post("/dm", encodeSyncEvent(event));
       const answer = await askJson(name, success, question);
       return answer.ok ? accept(answer.value.success) : answer;
     },
 
-    async relayPostcard(name, card) {
+    /** Sends a postcard to its next carrier. A refusal contains the reason that the peer gives. */
+    async relayPostcard(name: string, card: Postcard): PeerReply<void> {
       // The reference cannot read a list that is null (docs/reference/differences.md, Postcards and places).
       const body = encodeGo(postcard, { ...card, hops: card.hops ?? [] });
       const answer = await askJson(name, success, post("/world/relay", body));
@@ -263,13 +248,20 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
         : untrusted("invalid", "the answer does not report success");
     },
 
-    async sendMessage(toId, message, name) {
+    /** Sends a runtime message. Resolves with the reason if it could not be sent, else with undefined. */
+    async sendMessage(toId: string, message: string, name: string): Promise<string | undefined> {
       if (name === "") return `peer not registered: ${toId}`;
       const answer = await askEvenIfReadOnly(name, post("/mesh/message", message));
       return answer.ok ? undefined : answer.refusal.why;
     },
 
-    askGuide: (name, path, answer, query) =>
+    /** Asks a guide what it knows about others (`/acquaintances`) or thinks of them (`/clout`). Go naras do not answer this. */
+    askGuide: <Value>(
+      name: string,
+      path: "/acquaintances" | "/clout",
+      answer: GoType<Value>,
+      query?: string,
+    ): PeerReply<Value> =>
       askJson(name, answer, { ...get(path), ...(query && { query }), isAuthenticated: true }),
   };
 }

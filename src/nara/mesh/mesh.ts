@@ -3,44 +3,28 @@
  * nara.
  */
 
-import type { Guide, MeshHints, MeshTransport } from "../base/mesh-transport.ts";
-import type { Cancel } from "../base/ports.ts";
+import type { MeshHint, MeshHints, MeshTransport } from "../base/mesh-transport.ts";
 import type { TierOf } from "../base/tiers.ts";
-import { createMeshClient, type MeshClient, type MeshClientParts } from "./client.ts";
-import { createPeerRegistry, type PeerRegistry } from "./peers.ts";
-import { createResolution, type Resolution } from "./resolve-key.ts";
+import { type Neighbour, reachableNeighbours } from "../neighbours/neighbour.ts";
+import type { Keyring } from "../trust/keyring.ts";
+import { createMeshClient, type MeshClientDeps } from "./client.ts";
+import { createPeerRegistry } from "./peers.ts";
+import { createKeyResolver } from "./resolve-key.ts";
 
-export interface Mesh {
-  readonly client: MeshClient;
-  /** The addresses of other naras. */
-  readonly peers: PeerRegistry;
-  readonly resolution: Resolution;
-  /** The naras that the relay knows. Without a relay, the list is empty. */
-  readonly hints: MeshHints;
-  guides(): readonly Guide[];
-  /** See `MeshTransport`. */
-  readonly leaveChau: MeshTransport["leaveChau"];
-  readonly findOwners: MeshTransport["findOwners"];
-  /** The number of its village; 1 where there are no others. */
-  village(): number;
-  /** The address at which others reach this nara (`MeshIP`); "" for none. */
-  address(): string;
-  /** Why this nara cannot be called at the moment, for people; "" if it can be called. */
-  trouble(): string;
-  /** Calls `listener` when `address`, `trouble` or `guides` has changed. */
-  onChange(listener: () => void): Cancel;
-}
+export type Mesh = ReturnType<typeof createMesh>;
 
-export interface MeshParts extends Omit<MeshClientParts, "send" | "peers"> {
+export interface MeshDeps extends Omit<MeshClientDeps, "send" | "peers"> {
   readonly transport: MeshTransport;
   readonly tierOf: TierOf;
+  readonly keyring: Pick<Keyring, "keyOf" | "confirm" | "pinIntroduced">;
+  neighbours(): readonly Neighbour[];
 }
 
-export function createMesh(parts: MeshParts): Mesh {
-  const { transport, me, clock } = parts;
-  const peers = createPeerRegistry(parts.tierOf);
+export function createMesh(deps: MeshDeps) {
+  const { transport, me, clock, keyring } = deps;
+  const peers = createPeerRegistry(deps.tierOf);
   const client = createMeshClient({
-    ...parts,
+    ...deps,
     send: transport.send,
     peers: {
       addressesOf: peers.addressesOf,
@@ -52,17 +36,36 @@ export function createMesh(parts: MeshParts): Mesh {
       },
     },
   });
-  return {
+  const hints: MeshHints = transport.hints ?? (async () => []);
+  const resolveKey = createKeyResolver({
+    me: me.name,
+    clock,
+    keyring,
     client,
     peers,
-    resolution: createResolution({ me: me.name, client, clock }),
-    hints: transport.hints ?? (async () => []),
+    hints,
+    neighbours: () =>
+      reachableNeighbours({ keyring, mesh: { peers } }, deps).map(({ name }) => name),
+  });
+  return {
+    client,
+    /** The addresses of other naras. */
+    peers,
+    resolveKey: async (name: string, candidate?: MeshHint) =>
+      !deps.isReadOnly?.() && resolveKey(name, candidate),
+    /** The naras that the relay knows. Without a relay, the list is empty. */
+    hints,
     guides: transport.guides ?? (() => []),
+    /** See `MeshTransport`. */
     leaveChau: transport.leaveChau,
     findOwners: transport.findOwners,
+    /** The number of its village; 1 where there are no others. */
     village: transport.village ?? (() => 1),
+    /** The address at which others reach this nara (`MeshIP`); "" for none. */
     address: transport.address,
+    /** Why this nara cannot be called at the moment, for people; "" if it can be called. */
     trouble: transport.trouble,
+    /** Calls `listener` when `address`, `trouble` or `guides` has changed. */
     onChange: transport.onChange,
   };
 }

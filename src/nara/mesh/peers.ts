@@ -8,23 +8,7 @@ import { createFairStore } from "../base/fair-store.ts";
 import { maxFieldBytes } from "../base/limits.ts";
 import type { TierOf } from "../base/tiers.ts";
 
-export interface PeerRegistry {
-  /** The nara has signed this address, or it is a guide and the relay names it. "" means that it has no address. */
-  setProven(name: string, meshIp: string): void;
-  /** Another nara has named this address. */
-  addHint(name: string, meshIp: string): void;
-  /** Another nara has answered at this address, so the hint is deleted. */
-  removeHint(name: string, meshIp: string): void;
-  /** Nobody answered at this address. After three failures in a row, the hint is deleted. */
-  countMiss(name: string, meshIp: string): void;
-  /** The addresses to try, the proven one first. */
-  addressesOf(name: string): readonly string[];
-  isProven(name: string): boolean;
-  /** Number of peers with a proven address. */
-  provenCount(): number;
-  forget(name: string): void;
-  readonly size: number;
-}
+export type PeerRegistry = ReturnType<typeof createPeerRegistry>;
 
 /** Room for all 2000 neighbours, and for the naras that this one has only heard of. */
 export const maxPeers = 2500;
@@ -42,7 +26,7 @@ interface Peer {
   readonly misses: number;
 }
 
-export function createPeerRegistry(tierOf: TierOf = () => "new"): PeerRegistry {
+export function createPeerRegistry(tierOf: TierOf = () => "new") {
   const peers = createFairStore<Peer>({
     max: maxPeers,
     tierOf,
@@ -58,37 +42,43 @@ export function createPeerRegistry(tierOf: TierOf = () => "new"): PeerRegistry {
   const peerOf = (name: string): Peer => peers.get(name) ?? { proven: "", hinted: "", misses: 0 };
 
   return {
-    setProven(name, meshIp) {
+    /** The nara has signed this address, or it is a guide and the relay names it. "" means that it has no address. */
+    setProven(name: string, meshIp: string): void {
       if (meshIp.length > maxFieldBytes) return;
       const { hinted, misses } = peerOf(name);
       keep(name, { proven: meshIp, hinted: hinted === meshIp ? "" : hinted, misses });
     },
-    addHint(name, meshIp) {
+    /** Another nara has named this address. */
+    addHint(name: string, meshIp: string): void {
       const { proven } = peerOf(name);
       if (meshIp === "" || meshIp.length > maxFieldBytes || meshIp === proven) return;
       keep(name, { proven, hinted: meshIp, misses: 0 });
     },
-    removeHint(name, meshIp) {
+    /** Another nara has answered at this address, so the hint is deleted. */
+    removeHint(name: string, meshIp: string): void {
       const peer = peerOf(name);
       if (peer.hinted === meshIp) keep(name, { ...peer, hinted: "" });
     },
-    countMiss(name, meshIp) {
+    /** Nobody answered at this address. After three failures in a row, the hint is deleted. */
+    countMiss(name: string, meshIp: string): void {
       const peer = peerOf(name);
       if (peer.hinted !== meshIp) return;
       const misses = peer.misses + 1;
       keep(name, misses < maxMisses ? { ...peer, misses } : { ...peer, hinted: "" });
     },
-    addressesOf(name) {
+    /** The addresses to try, the proven one first. */
+    addressesOf(name: string): readonly string[] {
       const { proven, hinted } = peerOf(name);
       return [proven, hinted].filter((address) => address !== "");
     },
-    provenCount() {
+    /** Number of peers with a proven address. */
+    provenCount(): number {
       let count = 0;
       for (const [, { proven }] of peers.entries()) if (proven !== "") count++;
       return count;
     },
-    isProven: (name) => peerOf(name).proven !== "",
-    forget: (name) => peers.delete(name),
+    isProven: (name: string): boolean => peerOf(name).proven !== "",
+    forget: (name: string): void => peers.delete(name),
     get size() {
       return peers.size;
     },

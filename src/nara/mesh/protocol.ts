@@ -65,7 +65,7 @@ export type PathOf<Method extends "GET" | "POST"> = {
 }[MeshPath];
 
 /**
- * The longest query is `/peer/query`'s. It names 11 naras (resolution.ts), each with at most 63
+ * The longest query is `/peer/query`'s. It names 11 naras (resolve-key.ts), each with at most 63
  * letters (names.ts) of at most 12 characters in percent-encoding.
  */
 const maxQueryLength = 11 * 63 * 12 + "target=&asked=,,,,,,,,,".length;

@@ -237,9 +237,9 @@ test("the answer to an import says how many checkpoints could not be proved", as
 });
 
 test("the key of an unknown caller is looked up before it gets an answer", async () => {
-  const lookUpKey = async (name: string): Promise<void> =>
+  const resolveKey = async (name: string): Promise<void> =>
     void nara.keyring.pin(name, alice.id, alice.publicKey);
-  nara = naraBob({ known: [], more: { lookUpKey } });
+  nara = naraBob({ known: [], more: { resolveKey } });
   const answer = await nara.ask(signed(alice, "/events/sync", '{"from":"alice"}'));
   expect(answer.status).toBe(200);
   expect(nara.drops).toEqual([]);
@@ -247,14 +247,14 @@ test("the key of an unknown caller is looked up before it gets an answer", async
 
 test("a postcard with thousands of hops makes a nara look for few keys", async () => {
   let lookups = 0;
-  const lookUpKey = async (): Promise<void> => void lookups++;
-  nara = naraBob({ more: { lookUpKey, carryPostcard: async () => refuse("too many hops") } });
+  const resolveKey = async (): Promise<void> => void lookups++;
+  nara = naraBob({ more: { resolveKey, carryPostcard: async () => refuse("too many hops") } });
   await nara.ask(signed(alice, "/world/relay", JSON.stringify({ hops: Array(5000).fill({}) })));
   expect(lookups).toBe(maxPostcardHops + 2);
 });
 
 test("a caller whose key is not found within 3 s is refused", async () => {
-  nara = naraBob({ known: [], more: { lookUpKey: () => new Promise(() => {}) } });
+  nara = naraBob({ known: [], more: { resolveKey: () => new Promise(() => {}) } });
   const answer = nara.ask(signed(alice, "/dm", "{}"));
   await clock.pass({ seconds: 3 });
   expect(textOf(await answer)).toBe("Authentication failed: unknown sender: alice\n");

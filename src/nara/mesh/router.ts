@@ -4,6 +4,7 @@
  */
 
 import { sha256 } from "#sha256";
+import { BoundedMap } from "../base/bounded-map.ts";
 import { maxFrameBytes } from "../base/limits.ts";
 import type { MeshHandler, MeshRequest, MeshResponse } from "../base/mesh-transport.ts";
 import type { Clock } from "../base/ports.ts";
@@ -17,10 +18,10 @@ import {
   worldRelayEndpoint,
 } from "./endpoints/deliveries.ts";
 import {
+  awaitKeys,
   type Endpoint,
-  type EndpointParts,
+  type EndpointDeps,
   type EndpointRequest,
-  lookUpKeys,
 } from "./endpoints/endpoint.ts";
 import { eventsImportEndpoint } from "./endpoints/events-import.ts";
 import { checkpointsAllEndpoint, eventsSyncEndpoint } from "./endpoints/events-sync.ts";
@@ -39,12 +40,12 @@ import {
 } from "./http.ts";
 
 /** @returns a function that answers all requests of the mesh protocol */
-export function createMeshRouter(parts: EndpointParts): MeshHandler {
+export function createMeshRouter(deps: EndpointDeps): MeshHandler {
   const endpoints = new Map<string, Endpoint>(
-    endpointsOf(parts).map((endpoint) => [endpoint.path, endpoint]),
+    endpointsOf(deps).map((endpoint) => [endpoint.path, endpoint]),
   );
-  const replays = createReplayGuard(parts.clock);
-  const { me, keyPair, clock, crypto, keyring, workBudget, countDrop } = parts;
+  const replays = createReplayGuard(deps.clock);
+  const { me, keyPair, clock, crypto, keyring, workBudget, countDrop } = deps;
   const auth = { keyOf: keyring.keyOf, crypto };
 
   const runEndpoint = async (
@@ -98,7 +99,7 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     const verify = () => verifyRequest({ headers, method, path }, clock.nowNs(), auth);
     const proof = await verify();
     if (proof.ok || proof.refusal.type !== "unknown") return proof;
-    await lookUpKeys(parts, [headers.get(nameHeader) ?? ""]);
+    await awaitKeys(deps, [headers.get(nameHeader) ?? ""]);
     return verify();
   };
 
@@ -166,18 +167,18 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
   };
 }
 
-const endpointsOf = (parts: EndpointParts): readonly Endpoint[] => [
-  pingEndpoint(parts),
-  coordinatesEndpoint(parts),
-  peerQueryEndpoint(parts),
-  eventsSyncEndpoint(parts),
-  gossipZineEndpoint(parts),
-  dmEndpoint(parts),
-  worldRelayEndpoint(parts),
-  meshMessageEndpoint(parts),
-  checkpointsAllEndpoint(parts),
-  eventsImportEndpoint(parts),
-  ...(parts.extraEndpoints ?? []).map((create) => create(parts)),
+const endpointsOf = (deps: EndpointDeps): readonly Endpoint[] => [
+  pingEndpoint(deps),
+  coordinatesEndpoint(deps),
+  peerQueryEndpoint(deps),
+  eventsSyncEndpoint(deps),
+  gossipZineEndpoint(deps),
+  dmEndpoint(deps),
+  worldRelayEndpoint(deps),
+  meshMessageEndpoint(deps),
+  checkpointsAllEndpoint(deps),
+  eventsImportEndpoint(deps),
+  ...(deps.extraEndpoints ?? []).map((create) => create(deps)),
 ];
 
 const unauthorised = (why: string): MeshResponse =>
@@ -202,28 +203,6 @@ function redirected(path: string, rawQuery: string): MeshResponse {
 /** Whether a signature was used for the first time, again for another request, or too often. */
 export type SignatureUse = "first" | "again" | "refused";
 
-/**
- * Detects repeated requests. The signature of a request covers the name, time, method and path, but
- * neither the receiver nor the body. So a nara that gets a request from alice can send her headers
- * to others, with another body. But two honest requests within one millisecond have the same
- * signature, too.
- *
- * So one signature is valid for a few requests. Only the first of them is paid by alice's work
- * budget (router.ts). A request that changes something is accepted only once. (docs/reference/differences.md,
- * HTTP between naras)
- */
-export interface ReplayGuard {
-  /**
-   * Records a request whose signature was verified. Other spellings of the signature and the time
-   * make no difference.
-   *
-   * @param path method and path
-   * @param body of a request that changes something; undefined for one that only reads
-   */
-  recordUse(signed: SignedBy, path: string, body: Uint8Array | undefined): SignatureUse;
-  readonly size: number;
-}
-
 /** A signature is valid for 30 s before and after its time. */
 const keptMs = 60_000;
 /**
@@ -245,19 +224,36 @@ interface SignatureUses {
   readonly bodies: string[];
 }
 
-export function createReplayGuard(clock: Pick<Clock, "monotonicMs">): ReplayGuard {
+/**
+ * Detects repeated requests. The signature of a request covers the name, time, method and path, but
+ * neither the receiver nor the body. So a nara that gets a request from alice can send her headers
+ * to others, with another body. But two honest requests within one millisecond have the same
+ * signature, too.
+ *
+ * So one signature is valid for a few requests. Only the first of them is paid by alice's work
+ * budget (router.ts). A request that changes something is accepted only once. (docs/reference/differences.md,
+ * HTTP between naras)
+ */
+export function createReplayGuard(clock: Pick<Clock, "monotonicMs">) {
   /** By name, time, method and path; oldest first. */
-  const uses = new Map<string, SignatureUses>();
+  const uses = new BoundedMap<string, SignatureUses>(maxSignatures);
 
   const forgetOld = (nowMs: number): void => {
     for (const [key, { atMs }] of uses) {
-      if (nowMs - atMs <= keptMs && uses.size <= maxSignatures) return;
+      if (nowMs - atMs <= keptMs) return;
       uses.delete(key);
     }
   };
 
   return {
-    recordUse({ name, atMs }, path, body) {
+    /**
+     * Records a request whose signature was verified. Other spellings of the signature and the time
+     * make no difference.
+     *
+     * @param path method and path
+     * @param body of a request that changes something; undefined for one that only reads
+     */
+    recordUse({ name, atMs }: SignedBy, path: string, body: Uint8Array | undefined): SignatureUse {
       const key = `${name} ${atMs} ${path}`;
       const nowMs = clock.monotonicMs();
       forgetOld(nowMs);

@@ -1,7 +1,7 @@
 /**
  * Limits the time in which a nara works on answers to others, in milliseconds of work.
  *
- * There are two supplies of the same size. Both are filled at the same speed:
+ * There are two supplies, which are token buckets of the same size. Both are filled at the same speed:
  *
  * | supply | who may use it |
  * |---|---|
@@ -23,38 +23,22 @@
  * share a source.
  */
 
-import { setNewest } from "../base/bounded-map.ts";
+import { BoundedMap } from "../base/bounded-map.ts";
 import { answeringMsPerS, maxAnsweringBurstMs, maxCallers } from "../base/limits.ts";
 import type { Clock } from "../base/ports.ts";
 import type { TierOf, TrustTier } from "../base/tiers.ts";
+import { TokenBucket } from "../base/token-bucket.ts";
 import type { Caller } from "./http.ts";
 
-export interface WorkBudget {
-  /**
-   * Undefined if this caller may get an answer now. Otherwise the number of seconds after which it
-   * should ask again.
-   *
-   * @param expectedMs how long the work will take, if known
-   */
-  retryAfterS(caller: Caller, expectedMs?: number): number | undefined;
-  /** Counts work for this caller, before or after it is done. */
-  spend(caller: Caller, workMs: number): void;
-  /**
-   * Runs `work` for a caller, and counts the time until it returns.
-   *
-   * @param credit what the caller has paid in advance. The time is taken from it first
-   */
-  measure<Result>(caller: Caller, work: () => Result, credit?: { workMs: number }): Result;
-}
+export type WorkBudget = ReturnType<typeof createWorkBudget>;
 
-export interface WorkBudgetParts {
+interface WorkBudgetDeps {
   readonly clock: Pick<Clock, "monotonicMs">;
   readonly tierOf: TierOf;
 }
 
-/** An amount of work that changes with time. */
-interface Amount {
-  /** A supply can be below 0, if the last answer took longer than expected. */
+/** The work done for a caller. It decays from `atMs` on. */
+interface RecentUse {
   readonly workMs: number;
   readonly atMs: number;
 }
@@ -80,58 +64,77 @@ const shareOfTier: Record<TrustTier, number> = { new: 0.05, stayed: 0.4, trusted
 /** Longest time that a caller is told to wait. By then the supplies are full again. */
 const longestWaitS = 512;
 
-export function createWorkBudget({ clock, tierOf }: WorkBudgetParts): WorkBudget {
-  const full: Amount = { workMs: supplyMs, atMs: clock.monotonicMs() };
-  const supplies = { open: full, acquaintances: full };
+export function createWorkBudget({ clock, tierOf }: WorkBudgetDeps) {
+  const rate = { perSecond: supplyMsPerS, burst: supplyMs };
+  const supplies = {
+    open: new TokenBucket(rate, clock),
+    acquaintances: new TokenBucket(rate, clock),
+  };
   /** The recent use of each name, in order of last use. */
-  const usesOfNames = new Map<string, Amount>();
+  const usesOfNames = new BoundedMap<string, RecentUse>(maxCallers);
   /** The same for each source. It counts only work that the open supply has paid for. */
-  const usesOfSources = new Map<string, Amount>();
+  const usesOfSources = new BoundedMap<string, RecentUse>(maxCallers);
 
-  /** What each supply has for this caller. */
-  const availableMs = ({ name, source }: Caller, nowMs: number) => {
+  /** What each supply will have for this caller after a wait. */
+  const availableMs = ({ name, source }: Caller, waitS = 0) => {
+    const nowMs = clock.monotonicMs() + 1000 * waitS;
+    const leftMs = (supply: TokenBucket) =>
+      Math.min(supplyMs, supply.available() + waitS * supplyMsPerS);
     const keptForOthersMs = supplyMs * (1 - (name === "" ? 0 : shareOfTier[tierOf(name)]));
     const ofNameMs = recentUseMs(usesOfNames.get(name), nowMs);
     const ofSourceMs = recentUseMs(usesOfSources.get(source), nowMs);
     return {
-      open: leftMs(supplies.open, nowMs) - partToLeave * (ofNameMs + ofSourceMs),
+      open: leftMs(supplies.open) - partToLeave * (ofNameMs + ofSourceMs),
       acquaintances:
-        leftMs(supplies.acquaintances, nowMs) -
+        leftMs(supplies.acquaintances) -
         keptForOthersMs -
         partToLeave * Math.max(0, ofNameMs - workForStartMs),
     };
   };
 
-  const mayAnswer = (caller: Caller, expectedMs: number, nowMs: number): boolean => {
-    const { open, acquaintances } = availableMs(caller, nowMs);
+  const mayAnswer = (caller: Caller, expectedMs: number, waitS = 0): boolean => {
+    const { open, acquaintances } = availableMs(caller, waitS);
     return Math.max(open, acquaintances) > expectedMs;
   };
 
   const spend = (caller: Caller, workMs: number): void => {
     const nowMs = clock.monotonicMs();
-    const { open, acquaintances } = availableMs(caller, nowMs);
+    const { open, acquaintances } = availableMs(caller);
     const supply = acquaintances > open ? "acquaintances" : "open";
-    supplies[supply] = { workMs: leftMs(supplies[supply], nowMs) - workMs, atMs: nowMs };
-    const addUse = (uses: Map<string, Amount>, user: string): void => {
+    supplies[supply].charge(workMs);
+    const addUse = (uses: Map<string, RecentUse>, user: string): void => {
       const usedMs = recentUseMs(uses.get(user), nowMs) + workMs;
-      setNewest(uses, user, { workMs: usedMs, atMs: nowMs }, maxCallers);
+      uses.set(user, { workMs: usedMs, atMs: nowMs });
     };
     if (caller.name !== "") addUse(usesOfNames, caller.name);
     if (supply === "open") addUse(usesOfSources, caller.source);
   };
 
   return {
-    retryAfterS(caller, expectedMs = 0) {
-      const nowMs = clock.monotonicMs();
-      if (mayAnswer(caller, expectedMs, nowMs)) return undefined;
+    /**
+     * Undefined if this caller may get an answer now. Otherwise the number of seconds after which it
+     * should ask again.
+     *
+     * @param expectedMs how long the work will take, if known
+     */
+    retryAfterS(caller: Caller, expectedMs = 0): number | undefined {
+      if (mayAnswer(caller, expectedMs)) return undefined;
       let waitS = 1;
-      while (waitS < longestWaitS && !mayAnswer(caller, expectedMs, nowMs + 1000 * waitS)) {
-        waitS *= 2;
-      }
+      while (waitS < longestWaitS && !mayAnswer(caller, expectedMs, waitS)) waitS *= 2;
       return waitS;
     },
+    /** Counts work for this caller, before or after it is done. */
     spend,
-    measure(caller, work, credit = { workMs: 0 }) {
+    /**
+     * Runs `work` for a caller, and counts the time until it returns.
+     *
+     * @param credit what the caller has paid in advance. The time is taken from it first
+     */
+    measure<Result>(
+      caller: Caller,
+      work: () => Result,
+      credit: { workMs: number } = { workMs: 0 },
+    ): Result {
       const beganMs = clock.monotonicMs();
       try {
         return work();
@@ -146,15 +149,12 @@ export function createWorkBudget({ clock, tierOf }: WorkBudgetParts): WorkBudget
   };
 }
 
-const leftMs = ({ workMs, atMs }: Amount, nowMs: number): number =>
-  Math.min(supplyMs, workMs + ((nowMs - atMs) / 1000) * supplyMsPerS);
-
-const recentUseMs = (use: Amount | undefined, nowMs: number): number =>
+const recentUseMs = (use: RecentUse | undefined, nowMs: number): number =>
   use === undefined ? 0 : use.workMs * 0.5 ** ((nowMs - use.atMs) / useHalvesInMs);
 
 /**
  * Estimates how long it takes to read and add events. A sender pays this in advance, and the
- * difference later if reading (router.ts) or adding a zine (gossip-zine.ts) takes longer. Reading, verifying and adding an event of 500
+ * difference later if reading (router.ts) or adding a zine (endpoints/deliveries.ts) takes longer. Reading, verifying and adding an event of 500
  * bytes takes 0.1 ms. Signing the answer takes about 1 ms.
  */
 export const costOfEvents = (bodyBytes: number): number => 1 + bodyBytes / 5_000;

@@ -15,22 +15,7 @@ import type { SyncEvent } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
 import { createSortedList, type SortedList } from "./sorted-list.ts";
 
-export interface Clout {
-  add(event: SyncEvent): void;
-  /** Removes an event that the ledger has forgotten. */
-  remove(event: SyncEvent): void;
-  /** The clout of all naras that have any, by name. @param nowS Unix seconds. */
-  scores(nowS: number): ReadonlyMap<string, number>;
-  /** The clout at an earlier time, without later events. @param atS Unix seconds. */
-  scoresAt(atS: number): ReadonlyMap<string, number>;
-  /** 0 if no event changed it. */
-  scoreOf(name: string, nowS: number): number;
-  /** What this event adds, and to whom; undefined if it changes no clout. */
-  contributionOf(
-    event: SyncEvent,
-    nowS: number,
-  ): { readonly name: string; readonly points: number } | undefined;
-}
+export type Clout = ReturnType<typeof createClout>;
 
 /** A weight and a factor that some events have in common. */
 interface WeightClass {
@@ -51,7 +36,7 @@ interface CountedCloutChange {
   readonly weightClass: WeightClass;
 }
 
-export function createClout(giver: CloutGiver): Clout {
+export function createClout(giver: CloutGiver) {
   const { personality } = giver;
   const resonates = createResonance(giver);
   const halfLife = halfLifeS(personality);
@@ -97,7 +82,7 @@ export function createClout(giver: CloutGiver): Clout {
   };
 
   return {
-    add(event) {
+    add(event: SyncEvent): void {
       const change = changeBy(event);
       if (change === undefined) return;
       const tally = tallies.get(change.name) ?? {
@@ -111,7 +96,8 @@ export function createClout(giver: CloutGiver): Clout {
       seconds.add(secondsOf(event.tsNs));
       tally.sum = undefined;
     },
-    remove(event) {
+    /** Removes an event that the ledger has forgotten. */
+    remove(event: SyncEvent): void {
       const change = changeBy(event);
       const tally = change === undefined ? undefined : tallies.get(change.name);
       const seconds =
@@ -122,13 +108,22 @@ export function createClout(giver: CloutGiver): Clout {
       if (seconds.size === 0) tally.secondsByClass.delete(change.weightClass);
       if (tally.secondsByClass.size === 0) tallies.delete(change.name);
     },
-    scores: (nowS) => new Map([...tallies].map(([name, tally]) => [name, sumOf(tally, nowS)])),
-    scoresAt: (atS) => new Map([...tallies].map(([name, tally]) => [name, addUp(tally, atS, atS)])),
-    scoreOf(name, nowS) {
+    /** The clout of all naras that have any, by name. @param nowS Unix seconds. */
+    scores: (nowS: number): ReadonlyMap<string, number> =>
+      new Map([...tallies].map(([name, tally]) => [name, sumOf(tally, nowS)])),
+    /** The clout at an earlier time, without later events. @param atS Unix seconds. */
+    scoresAt: (atS: number): ReadonlyMap<string, number> =>
+      new Map([...tallies].map(([name, tally]) => [name, addUp(tally, atS, atS)])),
+    /** 0 if no event changed it. */
+    scoreOf(name: string, nowS: number): number {
       const tally = tallies.get(name);
       return tally === undefined ? 0 : sumOf(tally, nowS);
     },
-    contributionOf(event, nowS) {
+    /** What this event adds, and to whom; undefined if it changes no clout. */
+    contributionOf(
+      event: SyncEvent,
+      nowS: number,
+    ): { readonly name: string; readonly points: number } | undefined {
       const change = changeBy(event);
       if (change === undefined) return undefined;
       return {

@@ -44,30 +44,26 @@ export function createProjections(
   return projections;
 }
 
-/** The usual round trip between naras, which is the side of a barrio (docs/reference/protocol/identity.md §6). */
-export interface RoundTrips {
-  add(event: SyncEvent): void;
-  /** Removes an event that the ledger has forgotten. */
-  remove(event: SyncEvent): void;
-  /** Side of a cell in the barrio grid, from the median of the round trips, ms. */
-  gridMs(): number;
-}
+export type RoundTrips = ReturnType<typeof createRoundTrips>;
 
-export function createRoundTrips(): RoundTrips {
+/** The usual round trip between naras, which is the side of a barrio (docs/reference/protocol/identity.md §6). */
+export function createRoundTrips() {
   const rttsMs = createSortedList();
   let gridMs: number | undefined;
   return {
-    add(event) {
+    add(event: SyncEvent): void {
       if (event.kind !== "ping") return;
       rttsMs.add(event.payload.rtt);
       gridMs = undefined;
     },
-    remove(event) {
+    /** Removes an event that the ledger has forgotten. */
+    remove(event: SyncEvent): void {
       if (event.kind !== "ping") return;
       rttsMs.remove(event.payload.rtt);
       gridMs = undefined;
     },
-    gridMs() {
+    /** Side of a cell in the barrio grid, from the median of the round trips, ms. */
+    gridMs(): number {
       gridMs ??= gridSize(rttsMs.items());
       return gridMs;
     },
@@ -87,19 +83,7 @@ export interface Friends {
   readonly to: TeasingFriend | undefined;
 }
 
-/** Counts who teases whom (docs/reference/protocol/ui-and-api.md, profile: best friends; /social/teases). */
-export interface Teases {
-  add(event: SyncEvent): void;
-  /** Removes an event that the ledger has forgotten. */
-  remove(event: SyncEvent): void;
-  received(name: string): number;
-  /** Number of given teases by name of the nara. */
-  givenByName(): ReadonlyMap<string, number>;
-  /** As in the reference: one tease is enough, and of equal naras the first by name counts. */
-  friendsOf(name: string): Friends;
-  /** Only friends with at least two teases, and more than any other nara. */
-  clearFriendsOf(name: string): Friends;
-}
+export type Teases = ReturnType<typeof createTeases>;
 
 interface GivenTeases {
   /** Number of teases by target. */
@@ -107,7 +91,8 @@ interface GivenTeases {
   total: number;
 }
 
-export function createTeases(): Teases {
+/** Counts who teases whom (docs/reference/protocol/ui-and-api.md, profile: best friends; /social/teases). */
+export function createTeases() {
   const teasers = new Map<string, GivenTeases>();
   const received = new Map<string, number>();
 
@@ -136,12 +121,17 @@ export function createTeases(): Teases {
   };
 
   return {
-    add: (event) => count(event, 1),
-    remove: (event) => count(event, -1),
-    received: (name) => received.get(name) ?? 0,
-    givenByName: () => new Map([...teasers].map(([name, { total }]) => [name, total])),
-    friendsOf: (name) => friendsBy(([first]) => first, name),
-    clearFriendsOf: (name) => friendsBy(clearLeader, name),
+    add: (event: SyncEvent): void => count(event, 1),
+    /** Removes an event that the ledger has forgotten. */
+    remove: (event: SyncEvent): void => count(event, -1),
+    received: (name: string): number => received.get(name) ?? 0,
+    /** Number of given teases by name of the nara. */
+    givenByName: (): ReadonlyMap<string, number> =>
+      new Map([...teasers].map(([name, { total }]) => [name, total])),
+    /** As in the reference: one tease is enough, and of equal naras the first by name counts. */
+    friendsOf: (name: string): Friends => friendsBy(([first]) => first, name),
+    /** Only friends with at least two teases, and more than any other nara. */
+    clearFriendsOf: (name: string): Friends => friendsBy(clearLeader, name),
   };
 }
 

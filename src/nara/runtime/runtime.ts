@@ -98,8 +98,6 @@ export interface RuntimeParts extends MemoryOptions {
   /** In read-only mode, the nara only sends answers. */
   isReadOnly?(): boolean;
   onPlaza?(state: PlazaView): void;
-  /** A message was received whose author's key is unknown. */
-  onMissingKey?(name: string): void;
 }
 
 export function createRuntime(parts: RuntimeParts): Runtime {
@@ -111,6 +109,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
   const { keyring, ledger, projections, trust, lives, listening, drops, clockSkew } = memory;
   const mesh = createMesh({
     transport: ports.mesh,
+    neighbours: () => parts.surroundings?.neighbours?.() ?? [],
     me: { name: me.name, keyPair },
     keyring,
     tierOf: trust.tierOf,
@@ -138,7 +137,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     ...pathDeps,
     ports,
     eventHandlers,
-    onMissingKey: parts.onMissingKey,
+    onMissingKey: (name) => void mesh.resolveKey(name),
   });
   const { intake } = receiver;
   const connection = createPlazaConnection({

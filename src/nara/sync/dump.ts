@@ -77,18 +77,6 @@ export async function restoreMemories(
   return { ...report, remembered, refused };
 }
 
-/**
- * Reads a file of saved events in pieces of any length. Lines that are not events are counted and
- * reported, and do not affect the others.
- */
-export interface DumpReader {
-  /** Adds a piece of text. Returns the events of all lines that it completes. */
-  push(text: string): readonly SyncEvent[];
-  /** Returns the event in the last line, if that has no line feed. */
-  end(): readonly SyncEvent[];
-  report(): DumpReport;
-}
-
 export interface DumpReport {
   /** Number of lines that are not empty. */
   readonly lines: number;
@@ -110,7 +98,11 @@ export interface BadLine {
 const maxLine = maxFrameBytes;
 const maxFirstBad = 20;
 
-export function createDumpReader(): DumpReader {
+/**
+ * Reads a file of saved events in pieces of any length. Lines that are not events are counted and
+ * reported, and do not affect the others.
+ */
+export function createDumpReader() {
   let unfinished = "";
   let isTooLong = false;
   let lineNumber = 0;
@@ -156,7 +148,8 @@ export function createDumpReader(): DumpReader {
   };
 
   return {
-    push(text) {
+    /** Adds a piece of text. Returns the events of all lines that it completes. */
+    push(text: string): readonly SyncEvent[] {
       const found: SyncEvent[] = [];
       let from = 0;
       for (let end = text.indexOf("\n"); end >= 0; end = text.indexOf("\n", from)) {
@@ -167,12 +160,13 @@ export function createDumpReader(): DumpReader {
       keep(text.slice(from));
       return found;
     },
-    end() {
+    /** Returns the event in the last line, if that has no line feed. */
+    end(): readonly SyncEvent[] {
       const found: SyncEvent[] = [];
       if (unfinished !== "" || isTooLong) finishLine(found);
       return found;
     },
-    report: () => ({ lines, events, bad: { ...bad }, firstBad: [...firstBad] }),
+    report: (): DumpReport => ({ lines, events, bad: { ...bad }, firstBad: [...firstBad] }),
   };
 }
 

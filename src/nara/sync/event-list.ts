@@ -233,35 +233,28 @@ export async function runInTurns<Value>(
   }
 }
 
-interface Pieces {
-  /** Reads the current piece. */
-  readonly reader: JsonReader;
-  /**
-   * Whether the current step should end.
-   *
-   * @param elements number of elements that were read
-   */
-  isDone(elements: number): boolean;
-  isLast(): boolean;
-  /** Continues with a new piece at the reader's position. */
-  next(): void;
-}
-
-function createPieces(source: string): Pieces {
+function createPieces(source: string) {
   let start = 0;
   const pieceAt = (position: number): string =>
     source.length <= pieceUnits ? source : source.slice(position, position + pieceUnits);
   const reader: Mutable<JsonReader> = jsonReader(pieceAt(0), limits);
   const isLast = (): boolean => start + reader.text.length >= source.length;
   return {
+    /** Reads the current piece. */
     reader,
-    isDone: (elements) =>
+    /**
+     * Whether the current step should end.
+     *
+     * @param elements number of elements that were read
+     */
+    isDone: (elements: number): boolean =>
       reader.refusal === undefined &&
       reader.position < reader.text.length &&
       (elements % pieceElements === pieceElements - 1 ||
         (!isLast() && reader.position > pieceUnits / 2)),
     isLast,
-    next() {
+    /** Continues with a new piece at the reader's position. */
+    next(): void {
       if (source.length <= pieceUnits) return;
       start += reader.position;
       reader.text = pieceAt(start);

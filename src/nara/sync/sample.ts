@@ -33,6 +33,10 @@ const longestAge = 2 ** 63;
 const nsPerHour = 3.6e12;
 /** A nara gives its own events this factor (§6). */
 const ownFactor = 2;
+/** Events that are read to estimate the total weight. */
+const probeCount = 500;
+/** The first pass expects this many times the wanted events, so a second one is rarely needed. */
+const keyMargin = 1.2;
 
 /**
  * Returns at most `size` events, the oldest first. Events that belong to every sample come before
@@ -59,12 +63,46 @@ export function sampleEvents(
   return Array.from(indexes, pool.eventAt).filter((event) => event !== undefined);
 }
 
-/** Draws at most `count` of the events that are not in every sample. */
+/**
+ * Draws at most `count` of the events that are not in every sample.
+ *
+ * The first pass accepts only keys below an estimate, so that it reads few events that are displaced later. If that
+ * gives too few, a second pass draws the rest. Keys are memoryless, so the estimate does not affect the distribution.
+ */
 function drawIndexes(pool: SamplePool, count: number, sampler: Sampler): readonly number[] {
   if (count === 0) return [];
+  // Extreme times can make the total 0, infinite or NaN.
+  const maxKey = (keyMargin * count) / estimateTotalWeight(pool, sampler) || Infinity;
+  const first = fillReservoir(pool, count, maxKey, sampler);
+  if (first.length === count) return first;
+  const drawn = new Set(first);
+  const eventAt = (index: number) => (drawn.has(index) ? undefined : pool.eventAt(index));
+  const rest = fillReservoir({ ...pool, eventAt }, count - first.length, Infinity, sampler);
+  return [...first, ...rest];
+}
+
+/** Extrapolates from evenly spaced events. */
+function estimateTotalWeight(pool: SamplePool, sampler: Sampler): number {
+  const { weightOf } = createWeights(sampler);
+  const stride = Math.ceil(pool.size / probeCount);
+  let total = 0;
+  for (let index = 0; index < pool.size; index += stride) {
+    const event = pool.eventAt(index);
+    if (event) total += stride * weightOf(event, Number(event.tsNs), pool.importanceAt(index));
+  }
+  return total;
+}
+
+/** The indexes of at most `count` events with the smallest keys below `maxKey`. */
+function fillReservoir(
+  pool: SamplePool,
+  count: number,
+  maxKey: number,
+  sampler: Sampler,
+): readonly number[] {
   const { youthOf, weightOf } = createWeights(sampler);
   const nextRandom = createRandomNumbers(sampler.random);
-  const reservoir = createReservoir(count);
+  const reservoir = createReservoir(count, maxKey);
   /** The loop goes back in time, so no remaining event is younger than the last one that was read. */
   let maxYouth = Number.POSITIVE_INFINITY;
   /** E of the current event. The distribution is memoryless, so what a skipped event leaves of it is the next E. */
@@ -126,9 +164,9 @@ function createRandomNumbers(random: Pick<Random, "bytes">): () => number {
   };
 }
 
-/** Holds the indexes with the smallest keys, in a binary max-heap. An empty slot has an infinite key. */
-function createReservoir(size: number) {
-  const keys = new Float64Array(size).fill(Number.POSITIVE_INFINITY);
+/** Holds the indexes with the smallest keys, in a binary max-heap. An empty slot has `maxKey`. */
+function createReservoir(size: number, maxKey: number) {
+  const keys = new Float64Array(size).fill(maxKey);
   const indexes = new Int32Array(size);
   const keyAt = (slot: number): number => (slot < size ? (keys[slot] ?? 0) : 0);
   return {
@@ -149,6 +187,6 @@ function createReservoir(size: number) {
       keys[slot] = key;
       indexes[slot] = index;
     },
-    indexes: () => [...indexes].filter((_, slot) => Number.isFinite(keyAt(slot))),
+    indexes: () => [...indexes].filter((_, slot) => keyAt(slot) < maxKey),
   };
 }

@@ -13,7 +13,7 @@ import { createIdentity } from "../identity/identity.ts";
 import type { Personality } from "../identity/looks.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
 import { trustAll } from "../ledger/ledger-types.ts";
-import type { EndpointParts, MeshNeighbour } from "../mesh/endpoints/endpoint.ts";
+import type { EndpointDeps, MeshNeighbour } from "../mesh/endpoints/endpoint.ts";
 import { residentEndpoints } from "../mesh/endpoints/resident-endpoints.ts";
 import { createMeshRouter } from "../mesh/router.ts";
 import { createWorkBudget } from "../mesh/work-budget.ts";
@@ -44,7 +44,7 @@ export interface MeshNaraSettings {
   readonly coordinates?: Coordinate | undefined;
   /** Without a personality, the nara accepts all kinds of events. */
   readonly personality?: Personality;
-  readonly more?: Partial<EndpointParts>;
+  readonly more?: Partial<EndpointDeps>;
 }
 
 export interface MeshNara {
@@ -108,7 +108,7 @@ export function createMeshNara(settings: MeshNaraSettings): MeshNara {
     clout: { scores: () => new Map() },
     extraEndpoints: residentEndpoints,
     zineContents: () => zineContentsAt(clock.nowNs()),
-    lookUpKey: async () => {},
+    resolveKey: async () => {},
     onSignOfLife: (name, atS) => void heardFrom.push(`${name} ${atS}`),
     countDrop,
     ...settings.more,

@@ -24,32 +24,17 @@ import {
   costOfReading,
   costOfReadingAndSending,
 } from "../work-budget.ts";
-import { type Endpoint, type EndpointParts, lookUpKeys } from "./endpoint.ts";
-
-type GossipZineParts = Pick<
-  EndpointParts,
-  | "me"
-  | "keyPair"
-  | "clock"
-  | "crypto"
-  | "keyring"
-  | "intake"
-  | "onSignOfLife"
-  | "onZine"
-  | "zineContents"
-  | "workBudget"
-  | "countDrop"
->;
+import { awaitKeys, type Endpoint, type EndpointDeps } from "./endpoint.ts";
 
 /**
  * `/gossip/zine`: exchanges zines. The sender must have signed its zine within the last minutes,
  * and each event in it is verified (docs/reference/protocol/events-and-ledger.md §7).
  */
-export function gossipZineEndpoint(parts: GossipZineParts): Endpoint {
-  const { me, keyPair, clock, intake, workBudget } = parts;
+export function gossipZineEndpoint(deps: EndpointDeps): Endpoint {
+  const { me, keyPair, clock, intake, workBudget } = deps;
 
   const refused = (reason: DropReason, text: string) => {
-    parts.countDrop(reason);
+    deps.countDrop(reason);
     return textAnswer(403, text);
   };
 
@@ -65,17 +50,17 @@ export function gossipZineEndpoint(parts: GossipZineParts): Endpoint {
       if (method !== "POST") return methodNotAllowed();
       const read = await runInTurns(readZine(body), clock, measure);
       if (!read.ok) {
-        parts.countDrop(read.refusal);
+        deps.countDrop(read.refusal);
         return textAnswer(400, "Invalid JSON");
       }
       const zine = read.value;
       if (zine.from === "") return textAnswer(400, "from is required");
       const verdict = checkZine(zine, sender, clock.nowNs());
       if (!verdict.ok && verdict.refusal === "not_its_author") {
-        parts.countDrop("not_its_author");
+        deps.countDrop("not_its_author");
         return notTheSender();
       }
-      if (!(await verifyListAndConfirmName(parts, zine.from, (key) => zineClaim(zine, key))))
+      if (!(await verifyListAndConfirmName(deps, zine.from, (key) => zineClaim(zine, key))))
         return refused("invalid_signature", "Invalid signature");
       if (!verdict.ok) return refused(verdict.refusal, "Zine is not of now");
       const arrivals = zine.events.filter(
@@ -88,7 +73,7 @@ export function gossipZineEndpoint(parts: GossipZineParts): Endpoint {
       const addingMs = costOfAdding(signatures, arrivals.length);
       const retryAfterS = workBudget.retryAfterS(payer, addingMs);
       if (retryAfterS !== undefined) {
-        parts.countDrop("rate_limited");
+        deps.countDrop("rate_limited");
         return tooBusy(retryAfterS);
       }
       workBudget.spend(payer, addingMs);
@@ -97,19 +82,17 @@ export function gossipZineEndpoint(parts: GossipZineParts): Endpoint {
       await takeZine(zine, {
         take: (events, source) =>
           intake.take(events, source, (work) => workBudget.measure(payer, work, credit)),
-        countDrop: parts.countDrop,
-        signOfLife: (name, atS) => measure(() => parts.onSignOfLife(name, atS)),
+        countDrop: deps.countDrop,
+        signOfLife: (name, atS) => measure(() => deps.onSignOfLife(name, atS)),
       });
       return measure(() => {
-        const contents = parts.zineContents(sender);
-        parts.onZine?.({ received: zine.ids.length, sent: contents.length });
+        const contents = deps.zineContents(sender);
+        deps.onZine?.({ received: zine.ids.length, sent: contents.length });
         return jsonText(writeZine(contents, { name: me.name, keyPair }, clock.nowNs()));
       });
     },
   };
 }
-
-type DmParts = Pick<EndpointParts, "me" | "keyring" | "intake" | "onSignOfLife" | "countDrop">;
 
 /** The reasons that mean that the author did not sign the event in this form. */
 const wrongSignatureReasons: ReadonlySet<DropReason> = new Set([
@@ -123,8 +106,8 @@ const wrongSignatureReasons: ReadonlySet<DropReason> = new Set([
  * `/dm`: one event that its author sends directly to this nara (docs/reference/protocol/events-and-ledger.md
  * §7).
  */
-export function dmEndpoint(parts: DmParts): Endpoint {
-  const { me, keyring, intake, countDrop } = parts;
+export function dmEndpoint(deps: EndpointDeps): Endpoint {
+  const { me, keyring, intake, countDrop } = deps;
 
   const refused = (reason: DropReason, text: string) => {
     countDrop(reason);
@@ -163,19 +146,17 @@ export function dmEndpoint(parts: DmParts): Endpoint {
       const { kind, tsNs } = event.value;
       // No signature covers the emitter or the time of a checkpoint, so it is no sign of life.
       if (isProven && kind !== "chau" && kind !== "checkpoint")
-        parts.onSignOfLife(sender, secondsOf(tsNs));
+        deps.onSignOfLife(sender, secondsOf(tsNs));
       return successAnswer(me.name, refusal === undefined);
     },
   };
 }
 
-type MeshMessageParts = Pick<EndpointParts, "receiveMessage" | "countDrop">;
-
 /**
  * `/mesh/message`: a runtime message. The answer is the same whether or not the message is accepted
  * (mesh-runtime-checkpoints §1, §3).
  */
-export const meshMessageEndpoint = (parts: MeshMessageParts): Endpoint => ({
+export const meshMessageEndpoint = (deps: EndpointDeps): Endpoint => ({
   path: "/mesh/message",
   isAuthenticated: true,
   onlyReads: false,
@@ -183,11 +164,11 @@ export const meshMessageEndpoint = (parts: MeshMessageParts): Endpoint => ({
   cost: costOfReadingAndSending,
   async answer({ method, body, sender }) {
     if (method !== "POST") return methodNotAllowed();
-    if (parts.receiveMessage === undefined) return textAnswer(503, "Runtime not ready");
+    if (deps.receiveMessage === undefined) return textAnswer(503, "Runtime not ready");
     const read = readWireMessage(body);
     // The runtime counts messages that cannot be read.
-    if (read.ok && read.value.from !== sender) parts.countDrop("not_its_author");
-    else await parts.receiveMessage(body);
+    if (read.ok && read.value.from !== sender) deps.countDrop("not_its_author");
+    else await deps.receiveMessage(body);
     return emptyAnswer(200);
   },
 });
@@ -196,9 +177,7 @@ export const meshMessageEndpoint = (parts: MeshMessageParts): Endpoint => ({
  * `/world/relay`: a postcard that this nara should send on
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §2).
  */
-export const worldRelayEndpoint = (
-  parts: Pick<EndpointParts, "me" | "carryPostcard" | "clock" | "lookUpKey" | "workBudget">,
-): Endpoint => ({
+export const worldRelayEndpoint = (deps: EndpointDeps): Endpoint => ({
   path: "/world/relay",
   isAuthenticated: true,
   onlyReads: false,
@@ -208,13 +187,13 @@ export const worldRelayEndpoint = (
     if (method !== "POST") return methodNotAllowed();
     const read = decodeGoStream(postcard, body);
     if (!read.ok) return textAnswer(400, "Invalid JSON");
-    if (parts.carryPostcard === undefined) return textAnswer(503, "World journey not initialized");
+    if (deps.carryPostcard === undefined) return textAnswer(503, "World journey not initialized");
     const signers = read.value.hops?.map(({ nara }) => nara) ?? [];
     // Each hop has a signature like an event, but is much shorter.
-    parts.workBudget.spend(payer, costOfAdding(signers.length, 0));
+    deps.workBudget.spend(payer, costOfAdding(signers.length, 0));
     // A nara that has just started does not know all signers. A Go nara would drop the postcard.
-    await lookUpKeys(parts, [...signers, read.value.originator]);
-    const carried = await parts.carryPostcard(read.value, sender, isReplay);
-    return carried.ok ? successAnswer(parts.me.name, true) : textAnswer(400, carried.refusal);
+    await awaitKeys(deps, [...signers, read.value.originator]);
+    const carried = await deps.carryPostcard(read.value, sender, isReplay);
+    return carried.ok ? successAnswer(deps.me.name, true) : textAnswer(400, carried.refusal);
   },
 });

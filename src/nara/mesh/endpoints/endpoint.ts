@@ -16,7 +16,7 @@ import type { Caller } from "../http.ts";
 import type { MeshPath, Postcard } from "../protocol.ts";
 import type { WorkBudget } from "../work-budget.ts";
 
-export type CreateEndpoint = (parts: EndpointParts) => Endpoint;
+export type CreateEndpoint = (deps: EndpointDeps) => Endpoint;
 
 export interface Endpoint {
   readonly path: MeshPath;
@@ -72,7 +72,7 @@ export interface ZineExchange {
 }
 
 /** What the endpoints need from the nara. Each one uses a part of it. */
-export interface EndpointParts extends Pick<Ports, "sharing"> {
+export interface EndpointDeps extends Pick<Ports, "sharing"> {
   readonly me: {
     readonly name: string;
     /** Base64. */
@@ -83,17 +83,7 @@ export interface EndpointParts extends Pick<Ports, "sharing"> {
   readonly random: Pick<Random, "bytes">;
   readonly crypto: Pick<Crypto, "verify">;
   readonly keyring: Pick<Keyring, "confirm" | "idOf" | "keyOf">;
-  readonly ledger: Pick<
-    Ledger,
-    | "ofKind"
-    | "count"
-    | "newest"
-    | "sharedSamplePool"
-    | "since"
-    | "trustOf"
-    | "mayShare"
-    | "version"
-  >;
+  readonly ledger: Ledger;
   readonly clout: Pick<Clout, "scores">;
   /** Endpoints that not every nara has. */
   readonly extraEndpoints?: readonly CreateEndpoint[] | undefined;
@@ -122,7 +112,7 @@ export interface EndpointParts extends Pick<Ports, "sharing"> {
   /** @param count how many were dropped; without it, one */
   countDrop(reason: DropReason, count?: number): void;
   /** Looks up the key of a nara, if it is unknown. */
-  lookUpKey(name: string): Promise<unknown>;
+  resolveKey(name: string): Promise<unknown>;
   /** Handles a runtime message. Missing while there is no runtime. */
   receiveMessage?(text: string): Promise<unknown>;
   /**
@@ -145,7 +135,8 @@ const maxLookupMs = 3_000;
  *
  * @param names only those whose keys are unknown are looked up
  */
-export const lookUpKeys = (
-  { clock, lookUpKey }: Pick<EndpointParts, "clock" | "lookUpKey">,
+export const awaitKeys = (
+  { clock, resolveKey }: Pick<EndpointDeps, "clock" | "resolveKey">,
   names: readonly string[],
-): Promise<void> => waitAtMost(clock, maxLookupMs, Promise.all(names.map(lookUpKey)));
+): Promise<void> =>
+  waitAtMost(clock, maxLookupMs, Promise.all(names.map((name) => resolveKey(name))));

@@ -2,7 +2,7 @@
  * `/api/events/import`: the owner sends events from a backup, signed with the key of this nara. All answers
  * are unsigned JSON, also refusals (mesh-runtime-checkpoints §1).
  */
-import { createBoundedSet } from "../../base/bounded-map.ts";
+import { BoundedMap } from "../../base/bounded-map.ts";
 import { isSuspicious } from "../../base/drops.ts";
 import { maxBatchBytes, maxFrameBytes } from "../../base/limits.ts";
 import type { MeshResponse } from "../../base/mesh-transport.ts";
@@ -24,7 +24,7 @@ import {
 } from "../../sync/event-list.ts";
 import { countUnprovedCheckpoints } from "../../trust/checkpoint-proof.ts";
 import { jsonAnswer, methodNotAllowed } from "../http.ts";
-import type { Endpoint, EndpointParts } from "./endpoint.ts";
+import type { Endpoint, EndpointDeps } from "./endpoint.ts";
 
 const importAnswer = struct({
   success: bool,
@@ -38,26 +38,21 @@ const importAnswer = struct({
   error: omitEmpty(text),
 });
 
-type EventsImportParts = Pick<
-  EndpointParts,
-  "me" | "keyPair" | "clock" | "crypto" | "intake" | "countDrop"
->;
-
-export const eventsImportEndpoint = (parts: EventsImportParts): Endpoint => ({
+export const eventsImportEndpoint = (deps: EndpointDeps): Endpoint => ({
   path: "/api/events/import",
   isAuthenticated: false,
   onlyReads: false,
   maxBodyBytes: maxBatchBytes,
   // The owner's requests are always read. All others share one limit.
   cost: "free",
-  answer: createImportAnswerer(parts),
+  answer: createImportAnswerer(deps),
 });
 
-function createImportAnswerer(parts: EventsImportParts): Endpoint["answer"] {
-  const { me, keyPair, clock, crypto, intake, countDrop } = parts;
+function createImportAnswerer(deps: EndpointDeps): Endpoint["answer"] {
+  const { me, keyPair, clock, crypto, intake, countDrop } = deps;
   const isWithinRate = createRateLimit(clock, 1);
   /** Digests of the owner's requests. Somebody may have copied one and send it again. */
-  const ownersRequests = createBoundedSet(maxOwnersRequests);
+  const ownersRequests = new BoundedMap<string, true>(maxOwnersRequests);
 
   /**
    * Whether this is a new request of the owner. The check takes hardly longer than receiving the
@@ -68,7 +63,7 @@ function createImportAnswerer(parts: EventsImportParts): Endpoint["answer"] {
     if (claim === undefined || (await crypto.verify([claim]))[0] !== true) return false;
     const digest = encodeBase64(claim.message);
     if (ownersRequests.has(digest)) return false;
-    ownersRequests.add(digest);
+    ownersRequests.set(digest, true);
     return true;
   };
 

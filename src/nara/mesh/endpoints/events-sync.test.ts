@@ -5,11 +5,11 @@ import { newSyncEvent } from "../../events/sync-event.ts";
 import { createLedger, type Ledger } from "../../ledger/ledger.ts";
 import { addEvent } from "../../testing/add-event.ts";
 import { createVirtualClock, type VirtualClock } from "../../testing/virtual-clock.ts";
-import { createRecentAnswers, type RecentAnswers } from "./events-sync.ts";
+import { createRecentAnswers } from "./events-sync.ts";
 
 let clock: VirtualClock;
 let ledger: Ledger;
-let answers: RecentAnswers;
+let answers: ReturnType<typeof createRecentAnswers>;
 let written: string[];
 
 beforeEach(() => {

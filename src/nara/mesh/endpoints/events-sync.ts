@@ -17,12 +17,7 @@ import {
   queryValue,
   textAnswer,
 } from "../http.ts";
-import type { Endpoint, EndpointParts } from "./endpoint.ts";
-
-type EventsSyncParts = Pick<
-  EndpointParts,
-  "me" | "keyPair" | "keyring" | "clock" | "random" | "ledger" | "countDrop" | "sharing"
->;
+import type { Endpoint, EndpointDeps } from "./endpoint.ts";
 
 /**
  * Size of the cache of printed events, in UTF-16 units. A page of 5000 events fits in, with 500 units
@@ -31,9 +26,9 @@ type EventsSyncParts = Pick<
 const maxPrintedUnits = 3 * 1024 * 1024;
 
 /** `/events/sync`: events in the memory of this nara (docs/reference/protocol/events-and-ledger.md §6). */
-export function eventsSyncEndpoint(parts: EventsSyncParts): Endpoint {
-  const { me, keyPair, clock, random, ledger, sharing } = parts;
-  const printEvent = createEventPrinter(maxPrintedUnits, parts.keyring.idOf, sharing);
+export function eventsSyncEndpoint(deps: EndpointDeps): Endpoint {
+  const { me, keyPair, clock, random, ledger, sharing } = deps;
+  const printEvent = createEventPrinter(maxPrintedUnits, deps.keyring.idOf, sharing);
   const recent = createRecentAnswers(clock, ledger);
 
   const write = (request: SyncRequest): MeshResponse => {
@@ -52,7 +47,7 @@ export function eventsSyncEndpoint(parts: EventsSyncParts): Endpoint {
       const request = readSyncRequest(body);
       if (!request.ok) return textAnswer(400, request.refusal);
       if (request.value.from !== sender) {
-        parts.countDrop("not_its_author");
+        deps.countDrop("not_its_author");
         return notTheSender();
       }
       // Samples are never cached, because a nara that asks for several wants different events.
@@ -82,10 +77,8 @@ const maxLimit = 10_000n;
  * `/api/checkpoints/all`: all checkpoints, page by page, for older naras (mesh-runtime-checkpoints
  * §1).
  */
-export function checkpointsAllEndpoint(
-  parts: Pick<EndpointParts, "me" | "ledger" | "clock">,
-): Endpoint {
-  const { me, ledger, clock } = parts;
+export function checkpointsAllEndpoint(deps: EndpointDeps): Endpoint {
+  const { me, ledger, clock } = deps;
   const recent = createRecentAnswers(clock, ledger);
 
   const write = (limit: bigint, offset: bigint): MeshResponse => {
@@ -119,7 +112,7 @@ export function checkpointsAllEndpoint(
 }
 
 /** The ledger should contain no other checkpoints. This makes sure that no others are sent. */
-const provenCheckpoints = (ledger: Pick<EndpointParts["ledger"], "ofKind" | "trustOf">) =>
+const provenCheckpoints = (ledger: Pick<EndpointDeps["ledger"], "ofKind" | "trustOf">) =>
   ledger.ofKind("checkpoint").filter(({ id }) => ledger.trustOf(id)?.proof === "proven");
 
 /** Reads an integer like Go. Returns `otherwise` if it is invalid or less than `min`. */
@@ -129,25 +122,21 @@ function wholeNumber(written: string, min: bigint, otherwise: bigint): bigint {
   return value >= min && BigInt.asIntN(64, value) === value ? value : otherwise;
 }
 
-/**
- * Caches answers for some seconds, for requests that are the same. The answers must not depend on
- * the sender. The signature in the headers is made for each request (auth.ts).
- */
-export interface RecentAnswers {
-  /** Returns the stored answer, or calls `write` and stores the result. */
-  getOrWrite(question: string, write: () => MeshResponse): MeshResponse;
-}
-
 /** Short, because a signed list of events contains the second in which it was signed. */
 const keptMs = 5_000;
 /** Size of all cached answers together. A page of 5000 events has 2.5 MB. */
 const maxBytes = 8 * 1024 * 1024;
 
-/** @param ledger the source of the answers. When it changes, the cache is cleared */
+/**
+ * Caches answers for some seconds, for requests that are the same. The answers must not depend on
+ * the sender. The signature in the headers is made for each request (auth.ts).
+ *
+ * @param ledger the source of the answers. When it changes, the cache is cleared
+ */
 export function createRecentAnswers(
   clock: Pick<Clock, "monotonicMs">,
   ledger: Pick<Ledger, "count" | "version">,
-): RecentAnswers {
+) {
   /** By question. The oldest come first. */
   const answers = new Map<string, { readonly answer: MeshResponse; readonly atMs: number }>();
   let bytes = 0;
@@ -168,7 +157,8 @@ export function createRecentAnswers(
   };
 
   return {
-    getOrWrite(question, write) {
+    /** Returns the stored answer, or calls `write` and stores the result. */
+    getOrWrite(question: string, write: () => MeshResponse): MeshResponse {
       const nowMs = clock.monotonicMs();
       forgetOutdated(nowMs);
       const known = answers.get(question);

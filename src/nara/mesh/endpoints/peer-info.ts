@@ -10,7 +10,7 @@ import {
   queryValue,
   textAnswer,
 } from "../http.ts";
-import type { Endpoint, EndpointParts } from "./endpoint.ts";
+import type { Endpoint, EndpointDeps } from "./endpoint.ts";
 
 export const pingAnswer = struct({
   from: text,
@@ -24,12 +24,7 @@ export const pingAnswer = struct({
  * `/ping`: shows that this nara is online, and lets others measure the round trip. Anybody may ask,
  * and the answer is not signed (mesh-runtime-checkpoints §1).
  */
-export const pingEndpoint = ({
-  me,
-  clock,
-  meshIp,
-  hasSaidChau,
-}: Pick<EndpointParts, "me" | "clock" | "meshIp" | "hasSaidChau">): Endpoint => ({
+export const pingEndpoint = ({ me, clock, meshIp, hasSaidChau }: EndpointDeps): Endpoint => ({
   path: "/ping",
   isAuthenticated: false,
   onlyReads: true,
@@ -54,10 +49,7 @@ export const coordinatesAnswer = struct({
 });
 
 /** `/coordinates`: the place of this nara on the map of round trips (mesh-runtime-checkpoints §1). */
-export const coordinatesEndpoint = ({
-  me,
-  coordinates,
-}: Pick<EndpointParts, "me" | "coordinates">): Endpoint => ({
+export const coordinatesEndpoint = ({ me, coordinates }: EndpointDeps): Endpoint => ({
   path: "/coordinates",
   isAuthenticated: false,
   onlyReads: true,
@@ -76,18 +68,11 @@ export const peerAnswer = struct({
 /** Contains the name of another nara that may know the answer. */
 export const redirectHeader = "x-nara-redirect-to";
 
-type PeerQueryParts = Pick<EndpointParts, "me" | "keyring" | "neighbour" | "neighbours">;
-
 /**
  * `/peer/query`: the key and address of another nara. If this nara does not know them, it names a
  * neighbour to ask (mesh-runtime-checkpoints §1 "Client, discovery, resolution").
  */
-export function peerQueryEndpoint({
-  me,
-  keyring,
-  neighbour,
-  neighbours,
-}: PeerQueryParts): Endpoint {
+export function peerQueryEndpoint({ me, keyring, neighbour, neighbours }: EndpointDeps): Endpoint {
   const redirect = (asked: ReadonlySet<string>): MeshResponse => {
     for (const { name, isOnline } of neighbours()) {
       if (isOnline && name !== me.name && !asked.has(name)) {

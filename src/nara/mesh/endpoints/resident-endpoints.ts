@@ -5,7 +5,7 @@ import { encodeGo, float64, list, struct, text } from "../../codec/go-types.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import { type Acquaintance, acquaintanceType } from "../../trust/acquaintances.ts";
 import { jsonAnswer, queryValue } from "../http.ts";
-import type { CreateEndpoint, Endpoint, EndpointParts } from "./endpoint.ts";
+import type { CreateEndpoint, Endpoint, EndpointDeps } from "./endpoint.ts";
 
 export const acquaintancesAnswer = struct({ naras: list(acquaintanceType) });
 
@@ -19,7 +19,7 @@ const maxEntriesBytes = maxFrameBytes - 100;
  * An answer may be too short for all of them. So it begins with those that `?first=NAME,NAME` names.
  * `?since=MS` leaves out the others that were last seen before this Unix time, unless they are trusted.
  */
-export const acquaintancesEndpoint = (parts: EndpointParts): Endpoint => ({
+export const acquaintancesEndpoint = (deps: EndpointDeps): Endpoint => ({
   path: "/acquaintances",
   isAuthenticated: true,
   onlyReads: true,
@@ -31,7 +31,7 @@ export const acquaintancesEndpoint = (parts: EndpointParts): Endpoint => ({
     const sinceMs = Number(queryValue(rawQuery, "since")) || 0;
     const isWanted = ({ name, isTrusted, life }: Acquaintance): boolean =>
       first.has(name) || isTrusted || life.lastSeenMs >= sinceMs;
-    const naras = parts
+    const naras = deps
       .acquaintances()
       .filter(isWanted)
       .sort((one, other) => rankOf(one) - rankOf(other));
@@ -57,10 +57,7 @@ const maxOpinions = 200;
  * `/clout`: what this nara thinks of others. A page asks its guides, so that it can show how others see it
  * (docs/explanation/layout.md, Clout). The reference has no such request.
  */
-export const cloutEndpoint = ({
-  clock,
-  clout,
-}: Pick<EndpointParts, "clock" | "clout">): Endpoint => ({
+export const cloutEndpoint = ({ clock, clout }: EndpointDeps): Endpoint => ({
   path: "/clout",
   isAuthenticated: true,
   onlyReads: true,

@@ -11,7 +11,6 @@ import { shuffled } from "../../base/random.ts";
 import { seen } from "../../events/presence.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
-import { pinIfConfirmed, relayAsIntroducer } from "../../mesh/resolve-key.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";
 import { canCall, isOnline, type Neighbours } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
@@ -41,7 +40,7 @@ const searchPeriodMs = 300_000;
 /** Naras that are contacted in one search: as many as a relay lists (docs/reference/tunnel.md §5). */
 const maxContacts = 16;
 /**
- * If the other nara does not know the key of this one, it looks it up in this time (key-lookup.ts).
+ * If the other nara does not know the key of this one, it looks it up in this time (resolve-key.ts).
  * Then the exchange is tried again.
  */
 const askAgainMs = 10_000;
@@ -68,7 +67,7 @@ export function createDiscovery(parts: DiscoveryParts): Discovery {
     const { name, meshIp } = stranger;
     const key = keyring.keyOf(name);
     if (key === undefined) {
-      if (!(await pinIfConfirmed(stranger, relayAsIntroducer, { ...mesh, keyring }))) return;
+      if (!(await mesh.resolveKey(name, stranger))) return;
     } else if (key === stranger.publicKey) mesh.peers.addHint(name, meshIp);
     else return;
     const wasOnline = neighbours.neighbour(name)?.life.online === "ONLINE";

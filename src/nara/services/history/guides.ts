@@ -7,28 +7,11 @@
  */
 import type { Guide } from "../../base/mesh-transport.ts";
 import { msOf } from "../../base/nanoseconds.ts";
-import { accept } from "../../base/outcome.ts";
-import type { Cancel } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
 import { acquaintancesAnswer } from "../../mesh/endpoints/resident-endpoints.ts";
-import { forward, type Service, type ServiceContext, service } from "../../runtime/service.ts";
+import type { ServiceContext } from "../../runtime/service.ts";
 import { type Acquaintance, medianEntries, pinAcquaintance } from "../../trust/acquaintances.ts";
 
-export interface Guides {
-  readonly service: Service;
-  /** Asks soon, and then more and more rarely again. To be called when this nara has missed messages. */
-  askAgain(): void;
-  /** False until the relay has said to whom the name belongs (taken-names.ts). */
-  isChecked(name: string): boolean;
-}
-
-/** By then, the guides have received the hey_there, so they know the key of this nara. */
-const firstQuestionMs = 8_000;
-/**
- * Time until the guides are asked again. It doubles each time, because their answers change slowly.
- * At first it is short, because a guide may not know this nara yet.
- */
-const pauseMs = { first: 30_000, longest: 600_000 };
 /** Their median is right if one of them has missed something. */
 const askedGuides = 3;
 /** Names in one question. More may not fit into its query (mesh/protocol.ts). */
@@ -38,118 +21,97 @@ const seenLatelyMs = 1_800_000;
 /** Observers that have met a nara at about the same time differ by less. */
 const sameStartWithinMs = 60_000;
 
-export function createGuides(): Guides {
-  const guides = service("guides", [], (nara) => {
-    const { me, keyring, lives, mesh, trust } = nara;
-    const others = (): readonly Guide[] => mesh.guides().filter(({ name }) => name !== me.name);
+export function createGuideClient(nara: ServiceContext) {
+  const { me, keyring, lives, mesh, trust } = nara;
+  const others = (): readonly Guide[] => mesh.guides().filter(({ name }) => name !== me.name);
 
-    /** The addresses that the relay has named. They are kept, because the relay limits lookups. */
-    const addresses = new Map<string, string>();
+  /** The addresses that the relay has named. They are kept, because the relay limits lookups. */
+  const addresses = new Map<string, string>();
 
-    /** Asks the relay for the address of a guide. A howdy or an old hey_there may have brought another one. */
-    const find = async ({ name, publicKey }: Guide): Promise<void> => {
-      if (addresses.has(name) && addresses.get(name) === mesh.peers.addressesOf(name)[0]) return;
-      const hint = (await mesh.hints(name)).find(
-        (other) => other.name === name && other.publicKey === publicKey,
-      );
-      if (hint === undefined) return;
-      addresses.set(name, hint.meshIp);
-      mesh.peers.setProven(name, hint.meshIp);
-    };
+  /** Asks the relay for the address of a guide. A howdy or an old hey_there may have brought another one. */
+  const find = async ({ name, publicKey }: Guide): Promise<void> => {
+    if (addresses.has(name) && addresses.get(name) === mesh.peers.addressesOf(name)[0]) return;
+    const hint = (await mesh.hints(name)).find(
+      (other) => other.name === name && other.publicKey === publicKey,
+    );
+    if (hint === undefined) return;
+    addresses.set(name, hint.meshIp);
+    mesh.peers.setProven(name, hint.meshIp);
+  };
 
-    const pinGuides = (): void => {
-      for (const guide of others()) {
-        keyring.pinFromServer(guide);
-        void find(guide);
-      }
-    };
-    pinGuides();
+  const pinAll = (): void => {
+    for (const guide of others()) {
+      keyring.pinFromServer(guide);
+      void find(guide);
+    }
+  };
 
-    /** The names in the last answers; undefined before the first. */
-    let listed: ReadonlySet<string> | undefined;
+  /** The names in the last answers; undefined before the first. */
+  let listed: ReadonlySet<string> | undefined;
 
-    /** When the last question was sent whose answer left out nothing new, Unix ms; undefined before it. */
-    let informedAtMs: number | undefined;
+  /** When the last question was sent whose answer left out nothing new, Unix ms; undefined before it. */
+  let informedAtMs: number | undefined;
 
-    /** Some of the naras that are online, and that the last answers have left out. */
-    const queryForUnlisted = (): string => {
-      const isUnlisted = (name: string): boolean =>
-        listed?.has(name) === false && lives.lifeOf(name).online === "ONLINE";
-      const names = shuffled(lives.names().filter(isUnlisted), nara.random);
-      const first = names.slice(0, namesAskedFirst).map(encodeURIComponent).join();
-      return first && `first=${first}`;
-    };
+  /** Some of the naras that are online, and that the last answers have left out. */
+  const queryForUnlisted = (): string => {
+    const isUnlisted = (name: string): boolean =>
+      listed?.has(name) === false && lives.lifeOf(name).online === "ONLINE";
+    const names = shuffled(lives.names().filter(isUnlisted), nara.random);
+    const first = names.slice(0, namesAskedFirst).map(encodeURIComponent).join();
+    return first && `first=${first}`;
+  };
 
-    const ask = async (guide: Guide, query: string): Promise<readonly Acquaintance[]> => {
-      await find(guide);
-      const answer = await mesh.client.askGuide(
-        guide.name,
-        "/acquaintances",
-        acquaintancesAnswer,
-        query,
-      );
-      const naras = (answer.ok && answer.value.naras) || [];
-      // A signed answer does not name its request. Only an answer to this one lists the guide itself.
-      return naras.some(({ publicKey }) => publicKey === guide.publicKey) ? naras : [];
-    };
+  const ask = async (guide: Guide, query: string): Promise<readonly Acquaintance[]> => {
+    await find(guide);
+    const answer = await mesh.client.askGuide(
+      guide.name,
+      "/acquaintances",
+      acquaintancesAnswer,
+      query,
+    );
+    const naras = (answer.ok && answer.value.naras) || [];
+    // A signed answer does not name its request. Only an answer to this one lists the guide itself.
+    return naras.some(({ publicKey }) => publicKey === guide.publicKey) ? naras : [];
+  };
 
-    /** Guides would keep each other's mistakes alive. So they only learn of a past that they have not seen. */
-    const isNews = ({ name, publicKey, life: { startMs } }: Acquaintance): boolean => {
-      if (trust.tierOf(me.name) !== "guide") return true;
-      const ownStartMs = lives.lifeOf(name).startTimeS * 1000 || Infinity;
-      const isSameNara = (keyring.keyOf(name) ?? publicKey) === publicKey;
-      return isSameNara && startMs > 0 && startMs < ownStartMs - sameStartWithinMs;
-    };
+  /** Guides would keep each other's mistakes alive. So they only learn of a past that they have not seen. */
+  const isNews = ({ name, publicKey, life: { startMs } }: Acquaintance): boolean => {
+    if (trust.tierOf(me.name) !== "guide") return true;
+    const ownStartMs = lives.lifeOf(name).startTimeS * 1000 || Infinity;
+    const isSameNara = (keyring.keyOf(name) ?? publicKey) === publicKey;
+    return isSameNara && startMs > 0 && startMs < ownStartMs - sameStartWithinMs;
+  };
 
-    const askSome = async (): Promise<void> => {
-      const asked = shuffled(others(), nara.random).slice(0, askedGuides);
-      const query = queryForUnlisted();
-      const nowMs = msOf(nara.clock.nowNs());
-      const since = `since=${Math.min(informedAtMs ?? nowMs, nowMs) - seenLatelyMs}`;
-      const lately = query === "" ? since : `${query}&${since}`;
-      const answers = await Promise.all(
-        asked.map((guide, at) =>
-          ask(guide, at === 0 && informedAtMs === undefined ? query : lately),
-        ),
-      );
-      if (answers[0]?.length) informedAtMs = nowMs;
-      const entries = medianEntries(answers.flat());
-      if (entries.length === 0) return;
-      listed = new Set(entries.map(({ name }) => name));
-      trust.setRecommended(entries.filter(({ isTrusted }) => isTrusted));
-      for (const entry of entries.filter(isNews)) {
-        if (pinAcquaintance(keyring, entry)) lives.takeFromGuides(entry.name, entry.life);
-      }
-    };
+  const fetchAcquaintances = async (): Promise<void> => {
+    const asked = shuffled(others(), nara.random).slice(0, askedGuides);
+    const query = queryForUnlisted();
+    const nowMs = msOf(nara.clock.nowNs());
+    const since = `since=${Math.min(informedAtMs ?? nowMs, nowMs) - seenLatelyMs}`;
+    const lately = query === "" ? since : `${query}&${since}`;
+    const answers = await Promise.all(
+      asked.map((guide, at) => ask(guide, at === 0 && informedAtMs === undefined ? query : lately)),
+    );
+    if (answers[0]?.length) informedAtMs = nowMs;
+    const entries = medianEntries(answers.flat());
+    if (entries.length === 0) return;
+    listed = new Set(entries.map(({ name }) => name));
+    trust.setRecommended(entries.filter(({ isTrusted }) => isTrusted));
+    for (const entry of entries.filter(isNews)) {
+      if (pinAcquaintance(keyring, entry)) lives.takeFromGuides(entry.name, entry.life);
+    }
+  };
 
-    /** Undefined until this nara has started. */
-    let cancelQuestion: Cancel | undefined;
-    const askAfter = (delayMs = firstQuestionMs, nextMs = pauseMs.first): void => {
-      cancelQuestion?.();
-      cancelQuestion = nara.after(delayMs, () => {
-        void askSome();
-        askAfter(nextMs, Math.min(2 * nextMs, pauseMs.longest));
-      });
-    };
-    const stopListening = mesh.onChange(() => {
-      pinGuides();
-      // The tunnel has closed or opened, so the guides may have restarted.
-      if (cancelQuestion !== undefined) askAfter();
-    });
-
-    let unchecked: ReadonlySet<string> | undefined;
-    return {
-      isChecked: (name: string) => !unchecked?.has(name),
-      askAgain: () => askAfter(0),
-      start() {
-        askAfter();
-        unchecked = checkNewNames(nara, (name) => listed?.has(name) === true);
-        return accept(undefined);
-      },
-      stop: stopListening,
-    };
-  });
-  return { service: guides, ...forward(guides, "askAgain", "isChecked") };
+  let unchecked: ReadonlySet<string> | undefined;
+  return {
+    /** Pins the keys that the relay has named for the guides, and looks up their addresses. */
+    pinAll,
+    fetchAcquaintances,
+    startCheckingNames(): void {
+      unchecked = checkNewNames(nara, (name) => listed?.has(name) === true);
+    },
+    /** False until the relay has said to whom the name belongs. */
+    isChecked: (name: string) => !unchecked?.has(name),
+  };
 }
 
 /** As many as the relay lists (docs/reference/tunnel.md §5). */
@@ -164,7 +126,7 @@ const checkDelayMs = { gathering: 500, afterFailure: 5000 };
  * @param isListed whether the guides list this name. They list only those that they have checked
  * @returns the names that are not checked yet
  */
-export function checkNewNames(
+function checkNewNames(
   nara: ServiceContext,
   isListed: (name: string) => boolean,
 ): ReadonlySet<string> {

@@ -1,32 +1,31 @@
 /**
- * Recovery: after its start, a nara remembers nothing. So it fetches events from its neighbours, while all other
- * services run (docs/reference/protocol/presence-and-life.md §3). This file decides when and from whom; jobs.ts
- * says what.
+ * The scheduler for everything that a nara fetches about the past. After its start, a nara remembers nothing
+ * (docs/reference/protocol/presence-and-life.md §3). This file decides when to fetch and from whom, policy.ts says
+ * what, and pull.ts sends the requests.
  *
- * | state | what happens | ends when |
- * |---|---|---|
- * | searching | asks once over the plaza, if it can | a neighbour can be called |
- * | fetching | pulls samples, history and checkpoints | each job was answered, or tried three times |
- * | recovered | | never |
- *
- * In each state, a nara also catches up after a sleep, and syncs in the background every half an hour.
- *
- * A nara with guides pulls no samples and no history, and does not sync in the background. It asks one guide for
- * the latest events.
+ * | when | what |
+ * |---|---|
+ * | after the start | the policy's initial history, then checkpoints. While nobody can be called: one request over the plaza |
+ * | after an offline interval | what was missed |
+ * | every half an hour | recent events, if the policy and the memory mode say so |
+ * | with growing delays | the keys and lives that the guides know (guides.ts) |
+ * | when a silent nara does not answer a ping | its chau |
+ * | on request | the events behind the own clout |
  */
-import { accept } from "../../base/outcome.ts";
+
+import { createListeners } from "../../base/listeners.ts";
+import { secondsOf } from "../../base/nanoseconds.ts";
+import type { Cancel } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
-import type { SyncEvent } from "../../events/sync-event.ts";
-import type { MemoryProfile } from "../../identity/host.ts";
-import {
-  isOnline,
-  type Neighbour,
-  type Neighbours,
-  reachableNeighbours,
-} from "../../neighbours/neighbour.ts";
-import { forward, type Service, service } from "../../runtime/service.ts";
+import { backoffMs, retry, sleep, waitAtMost } from "../../base/retry.ts";
+import { mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
+import { canCall, isOnline } from "../../neighbours/neighbour.ts";
+import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { zineSpanNs } from "../../sync/zine.ts";
-import { bootSizesOf, fromOnePeer, jobs, latestFromGuide } from "./jobs.ts";
+import { type Presence, presenceService } from "../presence/presence.ts";
+import { createGuideClient } from "./guides.ts";
+import { createPlazaExchange } from "./plaza-exchange.ts";
+import { bootSizesOf, jobs, policyFor } from "./policy.ts";
 import {
   answeringPeers,
   type Pulled,
@@ -44,190 +43,137 @@ export interface RecoveryView {
   readonly sources: readonly string[];
 }
 
-export interface RecoveryParts {
-  readonly neighbours: Neighbours;
-  /** It can change at any time. */
-  memory(): MemoryProfile;
-  /** The view has changed. */
-  onChange(): void;
-  /** See `PlazaExchange.ask`. */
-  askOnPlaza(names: readonly string[], subjects: readonly string[]): number;
-}
-
-export interface Recovery {
-  readonly service: Service;
-  /** Fetches the events that this nara has missed. @param sinceNs Unix nanoseconds */
-  catchUp(sinceNs: bigint): void;
-  /** Asks neighbours whether a silent nara has said chau. */
-  askWhetherLeft(subject: string): Promise<void>;
-  /** Null unless the nara is fetching. */
-  recoveryProgress(): RecoveryView | null;
-  /** Null until the nara has recovered. */
-  lastRecovery(): RecoveryView | null;
-}
-
 type RecoveryState = "searching" | "fetching" | "recovered";
 
 const minuteMs = 60_000;
-/** Pause before each search for neighbours (§3). */
-const searchPauseMs = 30_000;
-/** A neighbour may still be fetching its own history for this long after its hey_there. */
-const newcomerSpanNs = 120_000_000_000n;
-/** Number of neighbours that are asked over the plaza (§3, MQTT). */
-const askedOnPlaza = { short: 2, long: 5 };
-/** For a job that nobody answers. A relay that restarts is back within one pause. */
-const retries = { tries: 3, pauseMs: 30_000 };
-/** While no neighbour can be called, a nara looks again after this pause. It doubles each time. */
-const waitsMs = { first: 500, last: 15_000 };
-/** While the ids of voters are unknown, the checkpoints are fetched again after each of these pauses. */
-const checkpointPausesMinutes = [1, 2, 4, 8, 16];
-const unknownIdReasons = ["unknown_subject", "unknown_voter", "untrusted_voters"] as const;
+const backoffs = {
+  /** After the start, until a neighbour can be called (§3). */
+  search: { firstMs: 30_000, maxMs: 30_000 },
+  /** Later, until a neighbour can be called again. */
+  reconnect: { firstMs: 500, maxMs: 15_000 },
+  /** For a job that nobody answers. A relay that restarts is back within one delay. */
+  job: { firstMs: 30_000, maxMs: 30_000, maxRetries: 2 },
+  /** While the ids of voters are unknown. */
+  checkpoints: { firstMs: minuteMs, maxRetries: 5 },
+  /** Until a neighbour has answered. */
+  ownClout: { firstMs: 5000, maxMs: minuteMs },
+  /** Short at first, because a guide may not know this nara yet. Later, their answers change slowly. */
+  guides: { firstMs: 30_000, maxMs: 10 * minuteMs },
+};
+/** By then, the guides have received the hey_there, so they know the key of this nara. */
+const firstGuideRequestMs = 8_000;
 /** The background sync runs every 25 to 35 minutes, and takes the events of the last day (§3). */
 const background = {
-  minPauseMs: 25 * minuteMs,
+  minDelayMs: 25 * minuteMs,
   spreadMs: 10 * minuteMs,
   spanNs: 86_400_000_000_000n,
 };
+/** A neighbour may still be fetching its own history for this long after its hey_there. */
+const newcomerSpanNs = 120_000_000_000n;
+/** Neighbours that are asked over the plaza: after the start, by memory mode (§3, MQTT), and for the own clout. */
+const askedOnPlaza = { short: 2, long: 5, ownClout: 12 };
+/** How long to wait on the plaza for the first response, and then for the others. Later ones still count. */
+const plazaTimeoutsMs = { first: minuteMs, others: 3000 };
+/** Unknown naras whose hey_theres are requested at once. */
+const maxStrangers = 50;
+const unknownIdReasons = ["unknown_subject", "unknown_voter", "untrusted_voters"] as const;
 
-export function createRecovery(parts: RecoveryParts): Recovery {
-  const recovery = service("recovery", [], (nara) => {
-    const { me, random } = nara;
-    let state: RecoveryState = "searching";
+export const historyService = builtInService({
+  name: "history",
+  needs: { presence: presenceService },
+  setup(nara, { presence }) {
+    const { me, mesh, random, settings } = nara;
+    const plaza = createPlazaExchange(nara);
+    const guides = createGuideClient(nara);
+    const { onlineNames, callableNames, rankPeers } = createPeerSelection(nara, presence);
+    /** The relay names the guides when its tunnel opens, so the policy is not known at the start. */
+    const policy = () => policyFor(nara.trust);
+    const sizes = () => bootSizesOf(settings.memory.mode, nara.ledger.capacity);
     let isStopped = false;
-    let eventCount = 0;
-    const sources = new Set<string>();
-    /** The catch-up that is under way. A later one takes its place. */
-    let gap: { readonly sinceNs: bigint } | undefined;
 
-    const sizes = () => bootSizesOf(parts.memory().mode, nara.ledger.capacity);
-    /** After the stop it never ends, so that no loop goes on. */
-    const pause = (ms: number) =>
-      new Promise<void>((resolve) => {
-        if (!isStopped) nara.after(ms, resolve);
-      });
-
-    const callable = (): readonly Neighbour[] =>
-      nara.mesh.address() === "" ? [] : reachableNeighbours(nara, parts.neighbours);
-
-    /**
-     * Guides come first, because they are always online. Neighbours that have just arrived come last, because
-     * they have not fetched any history yet. Within each group, the most recently seen come first.
-     */
-    const bestInformed = (): readonly string[] => {
-      const sinceNs = nara.clock.nowNs() - newcomerSpanNs;
-      const arrivals = nara.ledger.ofKind("hey-there").filter(({ tsNs }) => tsNs > sinceNs);
-      const newcomers = new Set(arrivals.map(({ emitter }) => emitter));
-      const rankOf = ({ name }: Neighbour): number =>
-        nara.trust.tierOf(name) === "guide" ? 2 : newcomers.has(name) ? 0 : 1;
-      return callable()
-        .toSorted(
-          (one, other) => rankOf(other) - rankOf(one) || other.life.lastSeenS - one.life.lastSeenS,
-        )
-        .map(({ name }) => name);
-    };
-
-    const onlineNames = (): readonly string[] =>
-      parts.neighbours
-        .neighbours()
-        .filter(isOnline)
-        .map(({ name }) => name);
-
-    const inRandomOrder = (neighbours: readonly Neighbour[]): readonly string[] =>
-      shuffled(neighbours, random).map(({ name }) => name);
-
+    /** Runs a job once. */
     const run = (job: PullJob, peers: readonly string[], hooks: PullHooks = {}): Promise<Pulled> =>
       pull(nara, job, peers, {
         ...hooks,
         isEnough: () => isStopped || hooks.isEnough?.() === true,
       });
 
-    const untilCallable = async (): Promise<void> => {
-      let waitMs = waitsMs.first;
-      for (; callable().length === 0; waitMs = Math.min(2 * waitMs, waitsMs.last))
-        await pause(waitMs);
-    };
+    const untilCallable = () =>
+      retry(async () => callableNames().length > 0, { ...backoffs.reconnect, clock: nara });
 
-    /** Runs a job. If nobody answered, but somebody may do so later, runs it again. */
-    const runUntilAnswered = async (
+    /** Runs a job, and retries it if nobody has answered but somebody may do so later. */
+    const fetch = async (
       job: PullJob,
       hooks: PullHooks,
-      peers = bestInformed,
+      peers?: readonly string[],
     ): Promise<Pulled> => {
-      for (let tries = 1; ; tries++) {
-        const pulled = await run(job, peers(), hooks);
-        const mayAnswerLater = nara.mesh.address() === "" || peersWith(pulled, "silent").length > 0;
-        const isAnswered = answeringPeers(pulled).length > 0;
-        if (isAnswered || !mayAnswerLater || tries === retries.tries) return pulled;
-        await pause(retries.pauseMs);
-        await untilCallable();
-      }
+      let pulled: Pulled | undefined;
+      const attempt = async (): Promise<boolean> => {
+        if (pulled !== undefined) await untilCallable();
+        pulled = await run(job, peers ?? rankPeers(), hooks);
+        const mayAnswerLater = mesh.address() === "" || peersWith(pulled, "silent").length > 0;
+        return answeringPeers(pulled).length > 0 || !mayAnswerLater;
+      };
+      await retry(attempt, { ...backoffs.job, clock: nara });
+      return pulled ?? new Map();
     };
+
+    let state: RecoveryState = "searching";
+    let eventCount = 0;
+    const sources = new Set<string>();
+    const progress = createListeners<void>();
 
     const enter = (next: RecoveryState): void => {
       state = next;
-      parts.onChange();
-    };
-
-    /** @returns whether it has asked anybody */
-    const askOnPlaza = (): boolean => {
-      const online = onlineNames();
-      const max = parts.memory().mode === "short" ? askedOnPlaza.short : askedOnPlaza.long;
-      return parts.askOnPlaza(online.slice(0, max), [...online, me.name]) > 0;
-    };
-
-    const search = async (): Promise<void> => {
-      let hasAskedPlaza = false;
-      await pause(searchPauseMs);
-      while (callable().length === 0) {
-        if (!hasAskedPlaza) hasAskedPlaza = askOnPlaza();
-        await pause(searchPauseMs);
-      }
+      progress.notify();
     };
 
     const count: NonNullable<PullHooks["onTaken"]> = ({ added }, peer) => {
       eventCount += added;
       sources.add(peer);
-      parts.onChange();
+      progress.notify();
+    };
+
+    const searchForPeers = async (): Promise<void> => {
+      let hasAskedPlaza = false;
+      const attempt = async (): Promise<boolean> => {
+        if (callableNames().length > 0) return true;
+        const online = onlineNames();
+        const max = settings.memory.mode === "short" ? askedOnPlaza.short : askedOnPlaza.long;
+        if (!hasAskedPlaza)
+          hasAskedPlaza = plaza.ask(online.slice(0, max), [...online, me.name]) > 0;
+        return false;
+      };
+      await sleep(nara, backoffs.search.firstMs);
+      await retry(attempt, { ...backoffs.search, clock: nara });
     };
 
     /** @returns whether all could be verified. That needs ids, which arrive with newspapers and from guides */
     const fetchCheckpoints = async (): Promise<boolean> => {
       let knowsAllIds = true;
-      const job = nara.trust.isGuided() ? fromOnePeer(jobs.checkpoints()) : jobs.checkpoints();
-      await runUntilAnswered(job, {
+      await fetch(policy().checkpoints, {
         onTaken(taken, peer) {
           if (unknownIdReasons.some((reason) => taken.dropped.has(reason))) knowsAllIds = false;
           count(taken, peer);
         },
       });
+      if (state === "fetching") {
+        enter("recovered");
+        nara.log.info(`remembers ${eventCount} events from ${sources.size} neighbours`);
+      }
       return knowsAllIds;
     };
 
-    const fetchLatest = async (): Promise<void> => {
-      // The greetings have the addresses of the neighbours, and the social events their clout.
-      for (const job of [jobs.greetings(onlineNames()), jobs.recent(), jobs.cloutOfAll()])
-        await runUntilAnswered(latestFromGuide(job), { onTaken: count });
-    };
-
-    const fetchHistory = async (): Promise<void> => {
-      const hooks = { onTaken: count, isEnough: () => eventCount >= sizes().wanted };
-      const sampled = await runUntilAnswered(jobs.samples(sizes()), hooks);
-      await runUntilAnswered(jobs.history(sizes()), hooks, () => peersWith(sampled, "partial"));
-    };
-
     const recover = async (): Promise<void> => {
-      await search();
+      await searchForPeers();
       enter("fetching");
-      await (nara.trust.isGuided() ? fetchLatest() : fetchHistory());
-      let knowsAllIds = await fetchCheckpoints();
-      enter("recovered");
-      nara.log.info(`remembers ${eventCount} events from ${sources.size} neighbours`);
-      for (const minutes of checkpointPausesMinutes) {
-        if (knowsAllIds) return;
-        await pause(minutes * minuteMs);
-        knowsAllIds = await fetchCheckpoints();
-      }
+      const hooks = { onTaken: count, isEnough: () => eventCount >= sizes().wanted };
+      await policy().fetchInitial((job, peers) => fetch(job, hooks, peers), sizes(), onlineNames());
+      await retry(fetchCheckpoints, { ...backoffs.checkpoints, clock: nara });
     };
+
+    /** The catch-up that is under way. A later one replaces it, and covers its interval too. */
+    let gap: { readonly sinceNs: bigint } | undefined;
 
     const catchUp = async (missedFromNs: bigint): Promise<void> => {
       // Events that happened shortly before may not have been in a zine yet.
@@ -235,29 +181,22 @@ export function createRecovery(parts: RecoveryParts): Recovery {
       const sinceNs = gap !== undefined && gap.sinceNs < fromNs ? gap.sinceNs : fromNs;
       const thisGap = { sinceNs };
       gap = thisGap;
-      const hooks = { isEnough: () => gap !== thisGap };
       await untilCallable();
-      const askedForTeases = bestInformed().slice(0, jobs.teases([], 0n).budget.peers);
-      const aboutOthers = [jobs.teases(askedForTeases, sinceNs), jobs.missed(sizes(), sinceNs)];
-      await Promise.all([
-        runUntilAnswered(jobs.teases([me.name], sinceNs), hooks),
-        ...aboutOthers.map((job) =>
-          runUntilAnswered(nara.trust.isGuided() ? latestFromGuide(job) : job, hooks),
-        ),
-      ]);
+      const ownTeases = jobs.teases([me.name], sinceNs);
+      const askedPeers = rankPeers().slice(0, ownTeases.budget.peers);
+      const aboutOthers = [jobs.teases(askedPeers, sinceNs), jobs.missed(sizes(), sinceNs)];
+      const all = [ownTeases, ...aboutOthers.map(policy().aboutOthers)];
+      await Promise.all(all.map((job) => fetch(job, { isEnough: () => gap !== thisGap })));
       if (gap === thisGap) gap = undefined;
-    };
-
-    const askWhetherLeft = async (subject: string): Promise<void> => {
-      const isEnough = (): boolean => nara.lives.lifeOf(subject).online === "OFFLINE";
-      await run(jobs.whetherLeft(subject), bestInformed(), { isEnough });
     };
 
     /** Asks one or two neighbours with a long memory. */
     const syncInBackground = async (): Promise<void> => {
-      if (!parts.memory().backgroundSync || nara.trust.isGuided()) return;
-      const withLongMemory = callable().filter(({ status }) => status.memoryMode !== "short");
-      const peers = inRandomOrder(withLongMemory).slice(0, random.fraction() < 0.5 ? 1 : 2);
+      if (!settings.memory.backgroundSync || !policy().syncsInBackground) return;
+      const withLongMemory = callableNames().filter(
+        (name) => presence.neighbour(name)?.status.memoryMode !== "short",
+      );
+      const peers = shuffled(withLongMemory, random).slice(0, random.fraction() < 0.5 ? 1 : 2);
       const sinceNs = nara.clock.nowNs() - background.spanNs;
       const select = (events: readonly SyncEvent[]) =>
         events.filter((event) => isWorthSyncing(event, sinceNs));
@@ -265,31 +204,141 @@ export function createRecovery(parts: RecoveryParts): Recovery {
       await run(jobs.observations(sinceNs), peers, { select });
     };
 
+    /** Undefined until this nara has started. */
+    let cancelGuideRequest: Cancel | undefined;
+
+    const scheduleGuides = (delayMs: number, round = 0): void => {
+      cancelGuideRequest?.();
+      cancelGuideRequest = nara.after(delayMs, () => {
+        void guides.fetchAcquaintances();
+        scheduleGuides(backoffMs(backoffs.guides, round), round + 1);
+      });
+    };
+
+    // When the tunnel closes or opens, the guides may have restarted.
+    const stopListening = mesh.onChange(() => {
+      guides.pinAll();
+      if (cancelGuideRequest !== undefined) scheduleGuides(firstGuideRequestMs);
+    });
+    guides.pinAll();
+
+    /** Selects the events that change any clout. Before that, it asks the same peer for the keys that they need. */
+    const cloutHooks: PullHooks = {
+      async select(events, peer) {
+        const nowS = secondsOf(nara.clock.nowNs());
+        const counted = events.filter((event) =>
+          nara.projections.clout.contributionOf(event, nowS),
+        );
+        const strangers = [...new Set(counted.flatMap(mentionsOf))]
+          .filter((name) => nara.keyring.keyOf(name) === undefined)
+          .slice(0, maxStrangers);
+        if (strangers.length > 0) await run(jobs.greetings(strangers), [peer]);
+        return counted;
+      },
+    };
+
+    /** @returns whether any neighbour has answered */
+    const fetchCloutOnPlaza = async (): Promise<boolean> => {
+      if (settings.manners.readOnly) return false;
+      const responses = onlineNames()
+        .slice(0, askedOnPlaza.ownClout)
+        .map((name) => new Promise<void>((resolve) => plaza.ask([name], [me.name, name], resolve)));
+      let isAnswered = false;
+      const first = Promise.race(responses).then(() => (isAnswered = true));
+      await waitAtMost(nara, plazaTimeoutsMs.first, first);
+      await waitAtMost(nara, plazaTimeoutsMs.others, Promise.all(responses));
+      return isAnswered;
+    };
+
+    /** @returns whether any neighbour has answered about this nara */
+    const fetchClout = async (): Promise<boolean> => {
+      const peers = rankPeers();
+      if (peers.length === 0 && !policy().waitsForMesh) return fetchCloutOnPlaza();
+      const answering = answeringPeers(await run(jobs.cloutOf(me.name, 0n), peers, cloutHooks));
+      await run(policy().aboutOthers(jobs.cloutOfAll()), answering, cloutHooks);
+      return answering.length > 0;
+    };
+
+    presence.onMissedMessages((sinceNs) => {
+      scheduleGuides(0);
+      void catchUp(sinceNs);
+    });
+    presence.onUnanswered((name) => {
+      const isEnough = (): boolean => nara.lives.lifeOf(name).online === "OFFLINE";
+      void run(jobs.whetherLeft(name), rankPeers(), { isEnough });
+    });
+
     const viewIn = (wanted: RecoveryState): RecoveryView | null =>
       state === wanted ? { eventCount, sources: [...sources] } : null;
 
     return {
+      rankPeers,
+      isChecked: guides.isChecked,
+      /** Fetches the events that this nara has missed. @param sinceNs Unix nanoseconds */
       catchUp: (sinceNs: bigint) => void catchUp(sinceNs),
-      askWhetherLeft,
+      /** Fetches all events about this nara's clout, and the latest about others. Retries until somebody answers. */
+      fetchOwnClout: () => retry(fetchClout, { ...backoffs.ownClout, clock: nara }),
+      /** Fetches the events about this nara's clout since a time, once. @param sinceNs Unix nanoseconds */
+      fetchCloutNews: (sinceNs: bigint) =>
+        run(jobs.cloutOf(me.name, sinceNs), rankPeers(), cloutHooks),
+      /** Null unless the nara is fetching its initial history. */
       recoveryProgress: () => viewIn("fetching"),
+      /** Null until it has fetched its initial history. */
       lastRecovery: () => viewIn("recovered"),
+      onProgress: progress.add,
       start() {
+        guides.startCheckingNames();
+        scheduleGuides(firstGuideRequestMs);
         void recover();
-        const pauseMs = () =>
-          background.minPauseMs + Math.floor(background.spreadMs * random.fraction());
-        nara.every(pauseMs, () => void syncInBackground());
-        return accept(undefined);
+        nara.every(
+          () => background.minDelayMs + Math.floor(background.spreadMs * random.fraction()),
+          () => void syncInBackground(),
+        );
       },
       stop() {
         isStopped = true;
+        stopListening();
       },
     };
-  });
+  },
+});
 
-  return {
-    service: recovery,
-    ...forward(recovery, "catchUp", "askWhetherLeft", "recoveryProgress", "lastRecovery"),
+/** Decides whom to ask. */
+function createPeerSelection(nara: ServiceContext, { neighboursToCall, neighbour }: Presence) {
+  const onlineNames = (): readonly string[] =>
+    neighboursToCall()
+      .filter(isOnline)
+      .map(({ name }) => name);
+
+  /** A guide that this nara has not heard of yet is assumed to be online. */
+  const callableNames = (): readonly string[] => {
+    if (nara.settings.manners.readOnly || nara.mesh.address() === "") return [];
+    const unmetGuides = nara.mesh
+      .guides()
+      .map(({ name }) => name)
+      .filter((name) => name !== nara.me.name && neighbour(name) === undefined);
+    return [...onlineNames(), ...unmetGuides].filter((name) => canCall(nara, name));
   };
+
+  /**
+   * The naras that can be called, the best informed first. Guides come first. Newcomers come last, because they
+   * have not fetched any history yet. Within each group, the most recently seen come first.
+   */
+  const rankPeers = (): readonly string[] => {
+    const sinceNs = nara.clock.nowNs() - newcomerSpanNs;
+    const arrivals = nara.ledger.ofKind("hey-there").filter(({ tsNs }) => tsNs > sinceNs);
+    const newcomers = new Set(arrivals.map(({ emitter }) => emitter));
+    return callableNames()
+      .map((name) => ({
+        name,
+        rank: nara.trust.tierOf(name) === "guide" ? 2 : newcomers.has(name) ? 0 : 1,
+        lastSeenS: neighbour(name)?.life.lastSeenS ?? 0,
+      }))
+      .sort((left, right) => right.rank - left.rank || right.lastSeenS - left.lastSeenS)
+      .map(({ name }) => name);
+  };
+
+  return { onlineNames, callableNames, rankPeers };
 }
 
 /** Observations and social events since this time, and all pings (events-and-ledger.md §4). */

@@ -2,14 +2,17 @@ import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { fromUtf8, utf8 } from "../../codec/utf8.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../events/sync-event.ts";
+import { builtInService } from "../../runtime/service.ts";
 import { answerLedgerRequest, readLedgerResponse } from "../../sync/legacy-ledger.ts";
 import { addEvent } from "../../testing/add-event.ts";
 import { createMockRuntime, type MockPeer } from "../../testing/mock-runtime.ts";
 import { createPlazaExchange } from "./plaza-exchange.ts";
 
+const exchangeService = builtInService({ name: "exchange", setup: createPlazaExchange });
+
 async function stage() {
-  const exchange = createPlazaExchange("alice");
-  const mock = createMockRuntime({ services: [exchange.service], crypto: createNobleCrypto() });
+  const mock = createMockRuntime({ services: [exchangeService], crypto: createNobleCrypto() });
+  const exchange = mock.runtime.apiOf(exchangeService);
   const bob = mock.peer("bob");
   const { clock, runtime, plaza } = mock;
   await runtime.start();
@@ -104,7 +107,9 @@ test("answers without a request, repeated answers and late answers are refused",
 });
 
 test("nobody is asked while the plaza is closed", () => {
-  const exchange = createPlazaExchange("alice");
-  createMockRuntime({ services: [exchange.service], crypto: createNobleCrypto() });
-  expect(exchange.ask(["bob"], ["carol"])).toBe(0);
+  const { runtime } = createMockRuntime({
+    services: [exchangeService],
+    crypto: createNobleCrypto(),
+  });
+  expect(runtime.apiOf(exchangeService).ask(["bob"], ["carol"])).toBe(0);
 });

@@ -11,7 +11,6 @@ import { hashId } from "../../codec/hash-id.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import { provenOnly } from "../../ledger/queries.ts";
 import {
-  type Behaviour,
   behaviour,
   drop,
   type Envelope,
@@ -19,7 +18,7 @@ import {
   proceed,
   type ReceiveStage,
 } from "../../runtime/behaviour.ts";
-import { forward, type Service, service } from "../../runtime/service.ts";
+import type { ServiceContext } from "../../runtime/service.ts";
 import { notMyOwn, notRetained, rateLimited, toPlaza } from "../../runtime/stages.ts";
 import {
   answerLedgerRequest,
@@ -33,8 +32,21 @@ import {
   writeLedgerRequest,
 } from "../../sync/legacy-ledger.ts";
 
-export interface PlazaExchange {
-  readonly service: Service;
+/** Later answers are refused. */
+const answerMs = 60_000;
+/** Neighbours that are asked at the same time. */
+const maxAsked = 50;
+
+export function createPlazaExchange(nara: ServiceContext) {
+  const { ledger, clock } = nara;
+  const me = nara.me.name;
+  const messages = exchangeMessages(me);
+  const request = nara.register(messages.request);
+  const response = nara.register(messages.response);
+  /** The last request to each neighbour, with its monotonic time. */
+  const asked = new Map<string, { readonly atMs: number; onAnswer(): void }>();
+  let lastAskedMs = Number.NEGATIVE_INFINITY;
+
   /**
    * Asks each neighbour about a part of the subjects. Their answers are added to the ledger when
    * they arrive. Does nothing while the plaza is closed.
@@ -42,67 +54,50 @@ export interface PlazaExchange {
    * @param onAnswer called when the events of an answer are in the ledger
    * @returns how many neighbours were asked
    */
-  ask(neighbours: readonly string[], subjects: readonly string[], onAnswer?: () => void): number;
-}
+  const ask = (
+    neighbours: readonly string[],
+    subjects: readonly string[],
+    onAnswer = () => {},
+  ): number => {
+    if (!nara.plazaIsOpen()) return 0;
+    const peers = neighbours.filter((name) => isValidPeerName(name) && name !== me);
+    const shares = partitionSubjects(subjects, Math.min(peers.length, maxAsked));
+    const nowMs = clock.monotonicMs();
+    for (const [name, { atMs }] of asked) if (nowMs - atMs > answerMs) asked.delete(name);
+    let count = 0;
+    for (const [index, share] of shares.entries()) {
+      const peer = peers[index];
+      if (peer === undefined || share.length === 0) continue;
+      asked.set(peer, { atMs: nowMs, onAnswer });
+      lastAskedMs = nowMs;
+      nara.emit(request, { from: me, subjects: share }, { to: { name: peer, id: "" } });
+      count++;
+    }
+    return count;
+  };
 
-/** Later answers are refused. */
-const answerMs = 60_000;
-/** Neighbours that are asked at the same time. */
-const maxAsked = 50;
-
-/** @param me the name of this nara */
-export function createPlazaExchange(me: string): PlazaExchange {
-  const { request, response } = exchangeMessages(me);
-  /** The last request to each neighbour, with its monotonic time. */
-  const asked = new Map<string, { readonly atMs: number; onAnswer(): void }>();
-  let lastAskedMs = Number.NEGATIVE_INFINITY;
-
-  const exchange = service("memories-over-plaza", [request, response], (nara) => {
-    const { ledger, clock } = nara;
-
-    const ask: PlazaExchange["ask"] = (neighbours, subjects, onAnswer = () => {}) => {
-      if (!nara.plazaIsOpen()) return 0;
-      const peers = neighbours.filter((name) => isValidPeerName(name) && name !== me);
-      const shares = partitionSubjects(subjects, Math.min(peers.length, maxAsked));
-      const nowMs = clock.monotonicMs();
-      for (const [name, { atMs }] of asked) if (nowMs - atMs > answerMs) asked.delete(name);
-      let count = 0;
-      for (const [index, share] of shares.entries()) {
-        const peer = peers[index];
-        if (peer === undefined || share.length === 0) continue;
-        asked.set(peer, { atMs: nowMs, onAnswer });
-        lastAskedMs = nowMs;
-        nara.emit(request, { from: me, subjects: share }, { to: { name: peer, id: "" } });
-        count++;
-      }
-      return count;
-    };
-
-    // Anybody can send answers, and reading one takes long.
-    nara.preview(response, {
-      onArrival: () => {},
-      isNeedless: () => clock.monotonicMs() - lastAskedMs > answerMs,
-    });
-    nara.on(request, ({ payload }) => {
-      const text = answerLedgerRequest(payload, provenOnly(ledger).ofKind("social"), me);
-      nara.emit(response, { text }, { to: { name: payload.from, id: "" } });
-    });
-    nara.on(response, async ({ payload }) => {
-      if ("text" in payload) return;
-      const question = asked.get(payload.from);
-      asked.delete(payload.from);
-      if (question === undefined || clock.monotonicMs() - question.atMs > answerMs) {
-        nara.countDrop("stale");
-        return;
-      }
-      for (const [reason, count] of payload.drops) nara.countDrop(reason, count);
-      await nara.take(payload.events, { path: "ledger-response" });
-      question.onAnswer();
-    });
-    return { ask };
+  // Anybody can send answers, and reading one takes long.
+  nara.preview(response, {
+    onArrival: () => {},
+    isNeedless: () => clock.monotonicMs() - lastAskedMs > answerMs,
   });
-
-  return { service: exchange, ...forward(exchange, "ask") };
+  nara.on(request, ({ payload }) => {
+    const text = answerLedgerRequest(payload, provenOnly(ledger).ofKind("social"), me);
+    nara.emit(response, { text }, { to: { name: payload.from, id: "" } });
+  });
+  nara.on(response, async ({ payload }) => {
+    if ("text" in payload) return;
+    const question = asked.get(payload.from);
+    asked.delete(payload.from);
+    if (question === undefined || clock.monotonicMs() - question.atMs > answerMs) {
+      nara.countDrop("stale");
+      return;
+    }
+    for (const [reason, count] of payload.drops) nara.countDrop(reason, count);
+    await nara.take(payload.events, { path: "ledger-response" });
+    question.onAnswer();
+  });
+  return { ask };
 }
 
 /** An answer: a text when it is sent, and events when it is received. */
@@ -125,10 +120,7 @@ const perMinute = { ofOne: 2, ofAll: 4 };
  *
  * @param me the name of this nara, which is part of the topics
  */
-export function exchangeMessages(me: string): {
-  readonly request: Behaviour<LegacyRequest>;
-  readonly response: Behaviour<LedgerAnswer>;
-} {
+function exchangeMessages(me: string) {
   return {
     request: behaviour<LegacyRequest>("ledger-request", {
       envelope: textEnvelope("ledger-request", writeLedgerRequest, readLedgerRequest),

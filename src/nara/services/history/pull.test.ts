@@ -6,7 +6,7 @@ import type { SyncQuestion } from "../../mesh/client.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { SyncResponse } from "../../sync/sync-response.ts";
 import { createVirtualClock } from "../../testing/virtual-clock.ts";
-import { bootSizesOf, jobs } from "./jobs.ts";
+import { bootSizesOf, jobs } from "./policy.ts";
 import { type PullBudget, type PullHooks, type PullQuery, pull } from "./pull.ts";
 
 type Answer = Outcome<SyncResponse, AskRefusal>;

@@ -1,6 +1,6 @@
 /**
  * `pull` is the one way in which a nara fetches events over the mesh
- * (docs/reference/protocol/events-and-ledger.md §6). A job says what to ask, and how much (jobs.ts).
+ * (docs/reference/protocol/events-and-ledger.md §6). A job says what to ask, and how much (policy.ts).
  *
  * The first peers of a list take turns, until they have sent everything or the budget is used up. A peer that
  * fails is not asked again, and a spare one takes its place.

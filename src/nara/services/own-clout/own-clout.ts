@@ -3,7 +3,7 @@
  *
  * The projection counts the events that are in the ledger at this moment. After a start there are none,
  * and the reports about one postcard arrive over minutes. So the number for the person follows the
- * projection only when the nara has asked its neighbours (exchange.ts).
+ * projection only when the nara has asked its neighbours (services/history).
  *
  * | state | the view has | ends when |
  * |---|---|---|
@@ -12,63 +12,39 @@
  * | fetching | the last value, marked | a neighbour has answered |
  * | following | the present value | never. A newborn begins here |
  */
+
+import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { waitAtMost } from "../../base/retry.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
-import { canCall, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
-import { forward, type Service, service } from "../../runtime/service.ts";
+import { isOnline } from "../../neighbours/neighbour.ts";
+import { builtInService } from "../../runtime/service.ts";
+import { historyService } from "../history/history.ts";
 import { maxAnswerDelayMs } from "../presence/howdy-coordinator.ts";
-import { exchangeNews, fetchPast } from "./exchange.ts";
-import {
-  type CloutPlace,
-  causeOf,
-  cloutOrder,
-  latestGain,
-  type OwnCloutView,
-  tenthsOf,
-} from "./own-clout-view.ts";
+import { presenceService } from "../presence/presence.ts";
+import { causeOf, cloutOrder, latestGain, type OwnCloutView, tenthsOf } from "./own-clout-view.ts";
 
-export interface OwnCloutParts {
-  readonly isNewborn: boolean;
-  neighbours(): readonly Neighbour[];
-  /** In read-only mode, a nara asks nobody. */
-  isReadOnly(): boolean;
-  /** See `PlazaExchange.ask`. */
-  askOnPlaza(names: readonly string[], subjects: readonly string[], onAnswer: () => void): number;
-  /** The view has changed. */
-  onChange(): void;
-}
-
-export interface OwnClout {
-  readonly service: Service;
-  /** Begins to keep the view up to date. @param last the last view of an earlier run, if the host has one */
-  follow(last: OwnCloutView | undefined): void;
-  /** Null while the nara knows neither the present nor the last value. */
-  view(): OwnCloutView | null;
-  /** All naras by their clout. This nara has the points of the view. */
-  order(): readonly CloutPlace[];
-  /** A neighbour may have come or left. */
-  neighbourChanged(): void;
-}
-
-/** Neighbours that are asked on the plaza. */
-const maxAsked = 12;
+/** Neighbours that are offered an own event, until one stores it. Personalities ignore some events. */
+const maxOffers = 4;
+/** The journey of a postcard takes less time than this. */
+const newsSpanNs = 600_000_000_000n;
 /** After this time, the carriers of a postcard have heard that it is home, and have reported it. */
 const reportsReadyMs = 1500;
-/** The longest wait for the answers about news, and on the plaza for those after the first one. Later ones count when they arrive. */
+/** The longest wait for the responses about news. Later ones count when they arrive. */
 const answersMs = 3000;
 /** Events that arrive within this time change the view once. */
 const updatePauseMs = 500;
 /** Events that are kept to explain the next change. */
 const maxNews = 1000;
-/** Until a neighbour answers, the nara asks again after this pause. It doubles each time. */
-const pausesMs = { first: 5000, last: 60_000 };
 /** Clout fades all the time. Without an event, the view changes only by so many points at once. */
 const minFading = 0.5;
 
-export function createOwnClout(parts: OwnCloutParts): OwnClout {
-  const ownClout = service("own-clout", [], (nara) => {
+export const ownCloutService = builtInService({
+  name: "own-clout",
+  needs: { presence: presenceService, history: historyService },
+  setup(nara, { presence, history }) {
     const { me, clock, projections } = nara;
+    const changes = createListeners<void>();
     const nowS = (): number => secondsOf(clock.nowNs());
     const pointsNow = (): number => projections.clout.scoreOf(me.name, nowS());
     let state: "off" | "alone" | "fetching" | "following" = "off";
@@ -80,16 +56,11 @@ export function createOwnClout(parts: OwnCloutParts): OwnClout {
     const startedAtNs = clock.nowNs();
 
     const orderWith = (points: number) =>
-      cloutOrder({ name: me.name, points }, parts.neighbours(), projections.clout.scores(nowS()));
-
-    /** Guides first, because they are always online. */
-    const callableNames = (): readonly string[] => {
-      if (parts.isReadOnly() || nara.mesh.address() === "") return [];
-      const all = [...nara.mesh.guides(), ...parts.neighbours().filter(isOnline)];
-      return [...new Set(all.map(({ name }) => name))].filter(
-        (name) => name !== me.name && canCall(nara, name),
+      cloutOrder(
+        { name: me.name, points },
+        presence.neighbours(),
+        projections.clout.scores(nowS()),
       );
-    };
 
     const countNews = (): Pick<OwnCloutView, "points" | "countedAtMs" | "gain"> => {
       const [points, countedAtMs] = [pointsNow(), msOf(clock.nowNs())];
@@ -112,7 +83,7 @@ export function createOwnClout(parts: OwnCloutParts): OwnClout {
       const next = { points, countedAtMs, gain, place, naras: order.length, isCurrent: true };
       if (JSON.stringify(next) === JSON.stringify(view)) return;
       view = next;
-      parts.onChange();
+      changes.notify();
     };
 
     const updateSoon = (): void => {
@@ -124,11 +95,23 @@ export function createOwnClout(parts: OwnCloutParts): OwnClout {
       });
     };
 
+    /**
+     * Fetches what neighbours have reported about something that this nara has just done. Then it makes sure
+     * that a neighbour has the nara's own event too, because the page may close before the next zine.
+     */
+    const exchangeNews = async (ownEvent: SyncEvent): Promise<void> => {
+      await history.fetchCloutNews(ownEvent.tsNs - newsSpanNs);
+      for (const name of history.rankPeers().slice(0, maxOffers)) {
+        const sent = await nara.mesh.client.sendEvent(name, ownEvent);
+        if (sent.ok && sent.value) return;
+      }
+    };
+
     /** The view waits for the reports about an own event, so that it changes only once. */
     const exchangeSoon = (ownEvent: SyncEvent): void => {
       openExchanges += 1;
       nara.after(reportsReadyMs, async () => {
-        await waitAtMost(nara, answersMs, exchangeNews(nara, callableNames(), ownEvent));
+        await waitAtMost(nara, answersMs, exchangeNews(ownEvent));
         openExchanges -= 1;
         updateSoon();
       });
@@ -141,39 +124,18 @@ export function createOwnClout(parts: OwnCloutParts): OwnClout {
       update();
     };
 
-    /** For a nara without a mesh. @returns whether any neighbour has answered */
-    const askOnPlaza = async (): Promise<boolean> => {
-      if (parts.isReadOnly()) return false;
-      const online = parts.neighbours().filter(isOnline).slice(0, maxAsked);
-      const answers = online.map(
-        ({ name }) =>
-          new Promise<void>((resolve) => parts.askOnPlaza([name], [me.name, name], resolve)),
-      );
-      let isAnswered = false;
-      const first = Promise.race(answers).then(() => (isAnswered = true));
-      await waitAtMost(nara, pausesMs.last, first);
-      await waitAtMost(nara, answersMs, Promise.all(answers));
-      return isAnswered;
-    };
-
-    const fetchUntilAnswered = async (pauseMs: number): Promise<void> => {
-      const names = callableNames();
-      // A nara with guides has a relay, and waits for its tunnel.
-      const hasMesh = names.length > 0 || nara.mesh.guides().length > 0;
-      const isAnswered = await (hasMesh ? fetchPast(nara, names) : askOnPlaza());
-      if (state !== "fetching") return;
-      if (isAnswered) beginFollowing();
-      else nara.after(pauseMs, () => void fetchUntilAnswered(Math.min(2 * pauseMs, pausesMs.last)));
-    };
-
     const neighbourChanged = (): void => {
       updateSoon();
-      if (state !== "alone" || !parts.neighbours().some(isOnline)) return;
+      if (state !== "alone" || !presence.neighbours().some(isOnline)) return;
       state = "fetching";
       // By then the other neighbours have said howdy too.
-      nara.after(maxAnswerDelayMs, () => void fetchUntilAnswered(pausesMs.first));
+      nara.after(maxAnswerDelayMs, async () => {
+        await history.fetchOwnClout();
+        if (state === "fetching") beginFollowing();
+      });
     };
 
+    presence.onNeighbourChange(neighbourChanged);
     const stopReading = nara.ledger.onAdd(({ event }) => {
       if (state === "off") return;
       const contribution = projections.clout.contributionOf(event, nowS());
@@ -185,22 +147,23 @@ export function createOwnClout(parts: OwnCloutParts): OwnClout {
     });
 
     return {
+      /** Begins to keep the view up to date. @param last the last view of an earlier run, if the host has one */
       follow(last: OwnCloutView | undefined): void {
         state = "alone";
         view = last === undefined ? null : { ...last, isCurrent: false };
-        if (view === null && parts.isNewborn) beginFollowing();
-        parts.onChange();
+        if (view === null && nara.identity.isNewborn) beginFollowing();
+        changes.notify();
         neighbourChanged();
       },
+      /** Null while the nara knows neither the present nor the last value. */
       view: () => view,
+      onChange: changes.add,
+      /** All naras by their clout. This nara has the points of the view. */
       order: () => orderWith(view?.points ?? pointsNow()),
-      neighbourChanged,
       stop() {
         state = "off";
         stopReading();
       },
     };
-  });
-
-  return { service: ownClout, ...forward(ownClout, "follow", "view", "order", "neighbourChanged") };
-}
+  },
+});

@@ -170,7 +170,7 @@ export const postcardsService = builtInService({
     };
 
     /**
-     * Receives a postcard from a peer (`EndpointParts.carryPostcard`).
+     * Receives a postcard from a peer (`EndpointDeps.carryPostcard`).
      *
      * @param sender the nara that has sent the postcard
      * @param isReplay somebody else may have sent the sender's signed headers again, so the postcard

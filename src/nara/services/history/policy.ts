@@ -1,11 +1,13 @@
 /**
- * Everything that a nara fetches with `pull`. The numbers for the start and for the background are those of the
- * reference (docs/reference/protocol/presence-and-life.md §3; mesh-runtime-checkpoints.md §5, Boot sync).
+ * What a nara fetches: the jobs for `pull`, and the two policies that choose among them. The numbers for the start
+ * and for the background are those of the reference (docs/reference/protocol/presence-and-life.md §3;
+ * mesh-runtime-checkpoints.md §5, Boot sync).
  */
 import { eventKinds } from "../../events/sync-event.ts";
 import type { MemoryMode } from "../../identity/host.ts";
 import { withoutEvidence } from "../../sync/event-filter.ts";
-import type { PullBudget, PullJob } from "./pull.ts";
+import type { Trust } from "../../trust/trust.ts";
+import { type PullBudget, type Pulled, type PullJob, peersWith } from "./pull.ts";
 
 /** How much a nara fetches after its start. */
 export interface BootSizes {
@@ -38,14 +40,14 @@ export const kindsFetchedAfterSleep = Object.values(eventKinds)
 const deeds = ["social", withoutEvidence];
 
 /** One request to each peer, all at the same time. */
-const atOnce = (peers: number): PullBudget => ({
+const concurrent = (peers: number): PullBudget => ({
   peers,
   spares: 0,
   answers: peers,
   parallel: peers,
 });
 /** One request to each peer, one after the other. */
-const inTurn = (peers: number): PullBudget => ({ ...atOnce(peers), parallel: 1 });
+const sequential = (peers: number): PullBudget => ({ ...concurrent(peers), parallel: 1 });
 
 export const jobs = {
   /** At the start. */
@@ -72,37 +74,37 @@ export const jobs = {
   /** After a sleep. Few naras know of a tease, so more of them are asked. */
   teases: (subjects: readonly string[], sinceNs: bigint) => ({
     query: { mode: "latest", size: 50 * subjects.length, kinds: deeds, subjects, sinceNs },
-    budget: atOnce(5),
+    budget: concurrent(5),
   }),
 
   /** In the background. */
-  recent: () => ({ query: { mode: "recent", size: 100 }, budget: inTurn(2) }),
+  recent: () => ({ query: { mode: "recent", size: 100 }, budget: sequential(2) }),
   /** In the background. A zine brings an observation to only some naras. */
   observations: (sinceNs: bigint) => ({
     query: { mode: "latest", size: 500, kinds: ["observation"], sinceNs },
-    budget: inTurn(2),
+    budget: sequential(2),
   }),
 
   /** When a silent nara does not answer. The plaza may have lost its chau. */
   whetherLeft: (subject: string) => ({
     query: { mode: "latest", size: 10, kinds: ["hey-there", "chau"], subjects: [subject] },
-    budget: inTurn(3),
+    budget: sequential(3),
   }),
   /** When the authors of events have left. Then only their hey_there or chau has their key. */
   greetings: (subjects: readonly string[]) => ({
     query: { mode: "latest", size: 1000, kinds: ["hey-there", "chau"], subjects },
-    budget: inTurn(1),
+    budget: sequential(1),
   }),
 
   /** For the own clout. Each neighbour makes its own report of a postcard or a goodbye, so many are asked. */
   cloutOf: (subject: string, sinceNs: bigint) => ({
     query: { mode: "latest", size: 1000, kinds: deeds, subjects: [subject], sinceNs },
-    budget: atOnce(12),
+    budget: concurrent(12),
   }),
   /** For the own place on the ladder. */
   cloutOfAll: () => ({
     query: { mode: "latest", size: 1000, kinds: deeds },
-    budget: atOnce(2),
+    budget: concurrent(2),
   }),
 } as const satisfies Record<string, (...args: never[]) => PullJob>;
 
@@ -110,17 +112,63 @@ export const jobs = {
 const maxEventsFromGuide = 500;
 
 /** Guides know nearly the same, so one is enough. The next peer is only asked if it fails. */
-export const fromOnePeer = ({ query, budget }: PullJob): PullJob => ({
+const fromOnePeer = ({ query, budget }: PullJob): PullJob => ({
   query,
   budget: { ...budget, peers: 1, spares: 10, parallel: 1 },
 });
 
-/**
- * What a nara with guides makes of a job that is about others. They tell it all lives and keys, so it needs no
- * history. It fetches the latest events for its person to see, and these do not grow with the age of the village.
- */
+/** The latest events do not grow with the age of the village. */
 export const latestFromGuide = ({ query, budget }: PullJob): PullJob =>
   fromOnePeer({
     query: { ...query, mode: "latest", size: Math.min(query.size, maxEventsFromGuide) },
     budget,
   });
+
+export interface HistoryPolicy {
+  /**
+   * Fetches what a nara needs after its start, except checkpoints.
+   *
+   * @param fetch runs a job at the best informed peers, or at the given ones
+   * @param online the names of the online neighbours
+   */
+  fetchInitial(
+    fetch: (job: PullJob, peers?: readonly string[]) => Promise<Pulled>,
+    sizes: BootSizes,
+    online: readonly string[],
+  ): Promise<void>;
+  readonly checkpoints: PullJob;
+  /** Adapts a job that is not about this nara itself. */
+  aboutOthers(job: PullJob): PullJob;
+  readonly syncsInBackground: boolean;
+  /** Whether it waits for its tunnel instead of fetching its clout over the plaza. */
+  readonly waitsForMesh: boolean;
+}
+
+/** The nara derives all lives from events, so it needs the whole history, from several peers. Guides do so too. */
+const withoutGuides: HistoryPolicy = {
+  async fetchInitial(fetch, sizes) {
+    const sampled = await fetch(jobs.samples(sizes));
+    await fetch(jobs.history(sizes), peersWith(sampled, "partial"));
+  },
+  checkpoints: jobs.checkpoints(),
+  aboutOthers: (job) => job,
+  syncsInBackground: true,
+  waitsForMesh: false,
+};
+
+/** Guides tell the nara all lives and keys, so it fetches only the latest events, for its user to see. */
+const withGuides: HistoryPolicy = {
+  async fetchInitial(fetch, _sizes, online) {
+    // The greetings have the addresses of the neighbours, and the social events their clout.
+    for (const job of [jobs.greetings(online), jobs.recent(), jobs.cloutOfAll()]) {
+      await fetch(latestFromGuide(job));
+    }
+  },
+  checkpoints: fromOnePeer(jobs.checkpoints()),
+  aboutOthers: latestFromGuide,
+  syncsInBackground: false,
+  waitsForMesh: true,
+};
+
+export const policyFor = (trust: Pick<Trust, "isGuided">): HistoryPolicy =>
+  trust.isGuided() ? withGuides : withoutGuides;
