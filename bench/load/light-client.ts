@@ -31,7 +31,7 @@ export async function startLightClient(parts: LightClientParts) {
   const startedMs = clock.monotonicMs();
   const nara: LightNara = {
     ...connection,
-    ...createTimers(clock, console.error),
+    ...createTimers(clock, console),
     clock,
     random: parts.random,
     me: { ...identity, keyPair, publicKey: encodeBase64(keyPair.publicKey) },

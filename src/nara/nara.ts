@@ -6,6 +6,8 @@
  * nara.watch((delta) => show(delta));
  * nara.start();
  */
+
+import { isolated } from "./base/listeners.ts";
 import { type Outcome, refuse } from "./base/outcome.ts";
 import type { Cancel, DeviceStore, Ports } from "./base/ports.ts";
 import { alwaysEnglish, type CurrentTexts } from "./base/texts.ts";
@@ -19,10 +21,12 @@ import type { CreateEndpoint } from "./mesh/endpoints/endpoint.ts";
 import { createNaraRequests, type WebApiFactory } from "./nara-requests.ts";
 import { createNaraServices } from "./nara-services.ts";
 import type { Neighbour } from "./neighbours/neighbour.ts";
+import { createLogger } from "./runtime/log.ts";
 import { createRuntime, type Runtime } from "./runtime/runtime.ts";
 import type { ApiOf, Service } from "./runtime/service.ts";
 import { asMethods, joinTables } from "./runtime/service-api.ts";
 import { createSettings, type EarlierLife, type SettingsOptions } from "./runtime/settings.ts";
+import { scopeClock } from "./runtime/timers.ts";
 import { type Checkpoints, checkpointsService } from "./services/checkpoints/checkpoints.ts";
 import { coordinatesService } from "./services/coordinates.ts";
 import { gossipService } from "./services/gossip/gossip.ts";
@@ -94,7 +98,7 @@ export interface Nara extends MemoryOwner, ServiceCommands {
   neighbour(name: string): Neighbour | undefined;
   /** All known naras, in the order in which they became known. */
   neighbours(): readonly Neighbour[];
-  /** Says chau before it returns, and then leaves the plaza. */
+  /** Says chau before it returns, and then leaves the plaza. Afterwards no timer remains. */
   stop(): Promise<void>;
   /** For a nara that goes on elsewhere, or immediately again. Others notice nothing. */
   stopWithoutChau(): Promise<void>;
@@ -107,12 +111,15 @@ export interface Nara extends MemoryOwner, ServiceCommands {
   view(): NaraView;
   /** Only this part of the view, which takes less time. */
   me(): MeView;
-  /** Calls `listener` with each change of the view. Call `view()` at the same moment. */
+  /** Calls `listener` with each change of the view. Call `view()` at the same moment. Exceptions are logged. */
   watch(listener: (delta: NaraViewDelta) => void): Cancel;
 }
 
 export function createNara(parts: NaraParts): Nara {
-  const { identity, ports, texts = alwaysEnglish } = parts;
+  const { identity, texts = alwaysEnglish } = parts;
+  const log = createLogger(parts.ports.log, "nara");
+  const clock = scopeClock(parts.ports.clock, log);
+  const ports: Ports = { ...parts.ports, clock };
   const settings = createSettings(parts, identity, ports.mesh);
   const { transport } = settings;
   const keyPair = ports.crypto.keyPair(identity.soul.seed);
@@ -216,7 +223,11 @@ export function createNara(parts: NaraParts): Nara {
   const refusalIfReadOnly = () =>
     settings.manners.readOnly ? refuse(texts().refusals.readOnly) : undefined;
   let stopAnswering: Cancel = () => {};
-  const stop = (): Promise<void> => runtime.stop().finally(stopAnswering);
+  let stopping: Promise<void> | undefined;
+  const stop = (): Promise<void> => {
+    stopping ??= runtime.stop().finally(stopAnswering).finally(clock.close);
+    return stopping;
+  };
 
   ledger.onAdd(({ event }) => feed.remembered(event));
   ledger.onForget(feed.memoryChanged);
@@ -260,7 +271,7 @@ export function createNara(parts: NaraParts): Nara {
     start() {
       stopAnswering = ports.mesh.serve(requests.handle);
       void runtime.start().then((started) => {
-        if (!started.ok) ports.log({ level: "error", service: "nara", text: started.refusal });
+        if (!started.ok) log.error(started.refusal);
       });
     },
     stop,
@@ -286,7 +297,7 @@ export function createNara(parts: NaraParts): Nara {
     neighbours: presence.neighbours,
     view: feed.view,
     me: feed.me,
-    watch: feed.watch,
+    watch: (listener) => feed.watch(isolated(listener, log)),
     memories: () => ledger.events().map((event) => withKnownId(event, runtime.keyring.idOf)),
     remember: (events) => runtime.intake.take(events, { path: "import", from: identity.name }),
   };

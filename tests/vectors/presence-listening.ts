@@ -93,29 +93,31 @@ export function listeningAs(name: string): Listening {
   const ports = { clock, crypto, mesh: noMesh };
   const personality = { agreeableness: 50, sociability: 50, chill: 50 };
   const identity = { soulText: "", personality };
-  const memory = createMemory({ me, ports, identity, capacity: 100 });
   const log: Log = ({ text }) => expect.fail(text);
+  const memory = createMemory({ me, ports, identity, capacity: 100 }, createLogger(log, "test"));
+  const registry = createRegistry([]);
+  const eventHandlers = createHandlers<[SyncEvent, EventArrival]>(log);
+  const messageHandlers = createHandlers<[Message]>(log);
+  const receiver = createReceiver({
+    me,
+    ports,
+    personality,
+    memory,
+    registry,
+    calls: createCalls(clock),
+    eventHandlers,
+    messageHandlers,
+    log: createLogger(log, "test"),
+  });
 
   const receive = async (behaviour: AnyBehaviour, topic: string, text: string) => {
     const heard: { message?: Message; taken?: TakenEvent } = {};
-    const eventHandlers = createHandlers<[SyncEvent, EventArrival]>(log);
-    const messageHandlers = createHandlers<[Message]>(log);
+    registry.add(behaviour);
     eventHandlers.add(behaviour.kind, "test", (event, arrival) => {
       heard.taken = { event, ...arrival };
     });
     messageHandlers.add(behaviour.kind, "test", (message) => {
       heard.message = message;
-    });
-    const receiver = createReceiver({
-      me,
-      ports,
-      personality,
-      memory,
-      registry: createRegistry([behaviour]),
-      calls: createCalls(clock),
-      eventHandlers,
-      messageHandlers,
-      log: createLogger(log, "test"),
     });
     receiver.receiveFrame({ topic, payload: utf8(text), retained: false });
     await receiver.settled();

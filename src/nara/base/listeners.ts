@@ -1,5 +1,10 @@
-/** A list of functions that are called when something happens. */
+/** Lists of listeners, and the isolation that keeps the failure of one callback from affecting others. */
+import { errorMessage } from "./outcome.ts";
 import type { Cancel } from "./ports.ts";
+
+export interface ErrorLog {
+  error(text: string): void;
+}
 
 export interface Listeners<Value> {
   add(listener: (value: Value) => void): Cancel;
@@ -7,12 +12,13 @@ export interface Listeners<Value> {
   notify(value: Value): void;
 }
 
-export function createListeners<Value>(): Listeners<Value> {
+/** @param log gets the exceptions of listeners. Without it, `notify` throws them. A nara always passes it */
+export function createListeners<Value>(log?: ErrorLog): Listeners<Value> {
   const listeners = new Set<(value: Value) => void>();
   return {
     add(listener) {
       // A new function for each call, so that one listener can be added twice.
-      const entry = (value: Value): void => listener(value);
+      const entry = log ? isolated(listener, log) : (value: Value): void => listener(value);
       listeners.add(entry);
       return () => listeners.delete(entry);
     },
@@ -20,5 +26,22 @@ export function createListeners<Value>(): Listeners<Value> {
       if (listeners.size === 0) return;
       for (const listener of [...listeners]) listener(value);
     },
+  };
+}
+
+/** Wraps a callback, so that an exception or a rejection is logged and does not reach its caller. */
+export function isolated<Args extends readonly unknown[]>(
+  callback: (...args: Args) => unknown,
+  log: ErrorLog,
+  description = "A listener",
+): (...args: Args) => void {
+  const logError = (error: unknown) => log.error(`${description} failed: ${errorMessage(error)}`);
+  return (...args) => {
+    try {
+      const result = callback(...args);
+      if (result instanceof Promise) result.catch(logError);
+    } catch (error) {
+      logError(error);
+    }
   };
 }

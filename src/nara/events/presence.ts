@@ -16,7 +16,7 @@ interface Introduction {
   readonly Signature: string;
 }
 
-interface Author {
+interface Introducer {
   readonly name: string;
   readonly publicKey: string;
   readonly id: string;
@@ -56,7 +56,7 @@ export const heyThere = storedEvent("hey-there", {
 });
 
 export const heyTherePayload = (
-  me: Author & {
+  me: Introducer & {
     /** "" unless the nara answers pings (docs/reference/protocol/presence-and-life.md, Traps). */
     readonly meshIp: string;
   },
@@ -75,7 +75,7 @@ export const chau = storedEvent("chau", {
   describe: (p, { events }) => ({ icon: "👋", ...events.chau(p.From) }),
 });
 
-export const chauPayload = (me: Author) => ({
+export const chauPayload = (me: Introducer) => ({
   From: me.name,
   PublicKey: me.publicKey,
   ID: me.id,

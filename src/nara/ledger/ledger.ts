@@ -13,7 +13,7 @@
  * | `queries.ts` | finds proven events and the latest checkpoint |
  */
 
-import { createListeners } from "../base/listeners.ts";
+import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import { accept, refuse } from "../base/outcome.ts";
 import type { Clock } from "../base/ports.ts";
 import { isTrustedTier } from "../base/tiers.ts";
@@ -71,6 +71,8 @@ export type {
 interface LedgerOptions extends KnownNaras {
   /** Largest number of events. */
   readonly capacity: number;
+  /** Gets the exceptions of listeners. */
+  readonly log?: ErrorLog;
 }
 
 /**
@@ -85,15 +87,15 @@ const maxVouchers = 64;
  */
 const maxTrimmedEvents = 250;
 
-export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOptions): Ledger {
+export function createLedger({ capacity: initialCapacity, log, ...naras }: LedgerOptions): Ledger {
   const store = createEventStore(naras);
   let capacity = initialCapacity;
   let version = 0;
   /** The vouchers of all events, except the first one of each. */
   let extraVoucherCount = 0;
   const forgottenCounts = perKind(noForgottenEvents);
-  const adds = createListeners<AddedEvent>();
-  const forgets = createListeners<ForgottenEvent>();
+  const adds = createListeners<AddedEvent>(log);
+  const forgets = createListeners<ForgottenEvent>(log);
   const { tierOf = trustAll } = naras;
   const isTrustedNara = (name: string): boolean => isTrustedTier(tierOf(name));
 

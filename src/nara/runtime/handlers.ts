@@ -1,5 +1,5 @@
 /** The handlers that services have registered, by kind of event or message. */
-import { errorMessage } from "../base/outcome.ts";
+import { isolated } from "../base/listeners.ts";
 import type { Log } from "../base/ports.ts";
 import { createLogger } from "./log.ts";
 
@@ -12,26 +12,15 @@ export interface Handlers<Args extends readonly unknown[]> {
 }
 
 export function createHandlers<Args extends readonly unknown[]>(log: Log): Handlers<Args> {
-  type Entry = {
-    readonly service: string;
-    readonly handler: (...args: Args) => void | Promise<void>;
-  };
-  const entries = new Map<string, readonly Entry[]>();
+  const handlers = new Map<string, readonly ((...args: Args) => void)[]>();
   return {
     add(kind, service, handler) {
-      entries.set(kind, [...(entries.get(kind) ?? []), { service, handler }]);
+      const added = isolated(handler, createLogger(log, service), `The handler of ${kind}`);
+      handlers.set(kind, [...(handlers.get(kind) ?? []), added]);
     },
-    has: (kind) => entries.has(kind),
+    has: (kind) => handlers.has(kind),
     deliver(kind, ...args) {
-      for (const { service, handler } of entries.get(kind) ?? []) {
-        const logError = (error: unknown): void =>
-          createLogger(log, service).error(`The handler of ${kind} failed: ${errorMessage(error)}`);
-        try {
-          Promise.resolve(handler(...args)).catch(logError);
-        } catch (error) {
-          logError(error);
-        }
-      }
+      for (const handler of handlers.get(kind) ?? []) handler(...args);
     },
   };
 }

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { social } from "../events/social.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import type { Arrival } from "./behaviour.ts";
-import { createInbox, type InboxDeps, inboxLimits } from "./inbox.ts";
+import { createInbox, type InboxOptions, inboxLimits } from "./inbox.ts";
 
 const on = (topic: string): Arrival => ({ path: "plaza", topic, retained: false });
 const plaza = on("nara/plaza/howdy");
@@ -10,7 +10,7 @@ const howdy = (from: string, to: string, length = 0) =>
   JSON.stringify({ From: from, To: to, Observations: { alice: {} } }).padEnd(length);
 
 /** Alice's inbox. Bob has stayed, and all others are new. It accepts whatever it opens. */
-const inboxOfAlice = (changes: Partial<InboxDeps> = {}) =>
+const inboxOfAlice = (changes: Partial<InboxOptions> = {}) =>
   createInbox({
     clock: { monotonicMs: createVirtualClock().monotonicMs, yieldToEventLoop: async () => {} },
     keyring: { keyOf: () => undefined, keyOfId: () => undefined },

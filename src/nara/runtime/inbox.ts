@@ -41,7 +41,7 @@ export interface OpenedText {
   finish(): Promise<Verdict>;
 }
 
-export interface InboxDeps {
+export interface InboxOptions {
   readonly clock: Pick<Clock, "monotonicMs" | "yieldToEventLoop">;
   readonly keyring: Pick<Keyring, "keyOf" | "keyOfId">;
   readonly tierOf: TierOf;
@@ -86,7 +86,7 @@ interface Postponed {
   readonly verdict: Refused;
 }
 
-export function createInbox(deps: InboxDeps) {
+export function createInbox(deps: InboxOptions) {
   const { clock, keyring } = deps;
   let waiting: Waiting[] = [];
   let characters = 0;

@@ -4,7 +4,7 @@
  */
 import { setNewest } from "../base/bounded-map.ts";
 import { createDropCounters, type DropReason } from "../base/drops.ts";
-import { createListeners } from "../base/listeners.ts";
+import { createListeners, type ErrorLog, isolated } from "../base/listeners.ts";
 import type { Cancel, Ports } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { namesIn, type SyncEvent } from "../events/sync-event.ts";
@@ -36,7 +36,7 @@ export interface MemoryOptions {
 
 export type Memory = ReturnType<typeof createMemory>;
 
-export function createMemory(options: MemoryOptions) {
+export function createMemory(options: MemoryOptions, log: ErrorLog) {
   const { me, ports } = options;
   const { clock, erasures } = ports;
   const guides = ports.mesh.guides ?? (() => []);
@@ -46,11 +46,13 @@ export function createMemory(options: MemoryOptions) {
     onConflict: options.onConflict,
     tierOf,
     erasures,
+    log,
   });
   const ledger = createLedger({
     capacity: options.capacity,
     isKnown: (name) => keyring.keyOf(name) !== undefined,
     tierOf,
+    log,
   });
   let isListening = false;
   const listening = createListening(clock, () => isListening);
@@ -66,7 +68,7 @@ export function createMemory(options: MemoryOptions) {
   });
   const trust: Trust = createTrust({ ...lives, me: me.name, clock, keyring, guides });
   const ignoredTeases = createIgnoredTeases(me.name, options.onIgnoredTease);
-  const erasureListeners = createListeners<string>();
+  const erasureListeners = createListeners<string>(log);
   // A new owner of a name inherits neither the life nor the reports of the earlier one.
   keyring.onKeyForgotten(lives.forget);
   keyring.onKeyPinned(({ name, publicKey }) => ledger.forgetOnNewKey(name, publicKey));
@@ -90,7 +92,7 @@ export function createMemory(options: MemoryOptions) {
     trust,
     ignoredTeases,
     projections: createProjections(ledger, options.identity),
-    drops: createDropCounters(options.onDrop),
+    drops: createDropCounters(options.onDrop && isolated(options.onDrop, log)),
     clockSkew: createClockSkew(),
     /** Whether the nara would hear of others now. Otherwise their silence proves nothing. */
     setListening(canHear: boolean): void {

@@ -3,7 +3,7 @@
  * it. Messages do not pass through this file: receiver.ts reads them, and emitter.ts sends them.
  */
 import type { DropCounters } from "../base/drops.ts";
-import { createListeners } from "../base/listeners.ts";
+import { createListeners, isolated } from "../base/listeners.ts";
 import { accept, type Outcome } from "../base/outcome.ts";
 import type { Cancel, DeviceStore, KeyPair, Ports } from "../base/ports.ts";
 import { alwaysEnglish, type CurrentTexts } from "../base/texts.ts";
@@ -105,7 +105,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
   const { clock, random } = ports;
   const { personality } = parts.identity;
   const log = createLogger(ports.log, "runtime");
-  const memory = createMemory(parts);
+  const memory = createMemory(parts, log);
   const { keyring, ledger, projections, trust, lives, listening, drops, clockSkew } = memory;
   const mesh = createMesh({
     transport: ports.mesh,
@@ -126,7 +126,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
   const calls = createCalls(clock);
   const eventHandlers = createHandlers<[SyncEvent, EventArrival]>(ports.log);
   const messageHandlers = createHandlers<[Message]>(ports.log);
-  const openListeners = createListeners<void>();
+  const openListeners = createListeners<void>(log);
   let hasStarted = false;
   let hasStopped = false;
   let isPlazaEnabled = true;
@@ -148,12 +148,12 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     get filters() {
       return plazaFilters();
     },
-    onFrame: receiver.receiveFrame,
+    onFrame: isolated(receiver.receiveFrame, log, "Routing a message"),
     onOpen: openListeners.notify,
-    onState(state) {
+    onState: isolated((state: PlazaView) => {
       updateListening();
       parts.onPlaza?.(state);
-    },
+    }, log),
     onSubscribeRefused: (filter) => log.warn(`The plaza refuses the subscription to ${filter}.`),
   });
   const emitter = createEmitter({

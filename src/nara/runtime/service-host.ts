@@ -89,7 +89,7 @@ export function createServiceHost(parts: ServiceHostParts): ServiceHost {
     const needed = Object.entries(service.needs ?? {}).map(([key, need]) => [key, setUp(need)]);
     for (const behaviour of service.messages ?? []) parts.shared.register(behaviour);
     const log = createLogger(parts.ports.log, service.name);
-    const timers = createTimers(parts.ports.clock, log.error);
+    const timers = createTimers(parts.ports.clock, log);
     const context = createContext(parts, service, timers);
     const lifecycle = service.setup(context, Object.fromEntries(needed) as never);
     apis.set(service, lifecycle);

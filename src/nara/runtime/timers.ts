@@ -1,6 +1,8 @@
-/** The timers of one service. They end with the service. Exceptions in tasks are logged. */
-
-import { errorMessage } from "../base/outcome.ts";
+/**
+ * A scope of timers that end together. Exceptions in their tasks are logged. The whole nara has one scope
+ * (`scopeClock`), and each service has its own within it.
+ */
+import { type ErrorLog, isolated } from "../base/listeners.ts";
 import type { Cancel, Clock } from "../base/ports.ts";
 
 export interface Timers {
@@ -10,20 +12,13 @@ export interface Timers {
   cancelAll(): void;
 }
 
-export function createTimers(
-  clock: Pick<Clock, "after">,
-  logError: (text: string) => void,
-): Timers {
+export function createTimers(clock: Pick<Clock, "after">, log: ErrorLog): Timers {
   const pending = new Set<Cancel>();
 
   const after = (delayMs: number, task: () => void): Cancel => {
     const cancelTimer = clock.after(delayMs, () => {
       pending.delete(cancel);
-      try {
-        task();
-      } catch (error) {
-        logError(`A timer failed: ${errorMessage(error)}`);
-      }
+      isolated(task, log, "A timer")();
     });
     const cancel = (): void => {
       pending.delete(cancel);
@@ -40,7 +35,7 @@ export function createTimers(
       const next = (): void => {
         cancelNext = after(periodMs(), () => {
           next();
-          task();
+          return task();
         });
       };
       next();
@@ -48,6 +43,20 @@ export function createTimers(
     },
     cancelAll() {
       for (const cancel of [...pending]) cancel();
+    },
+  };
+}
+
+/** A clock for one nara. `close` cancels its timers and ignores later ones, so that a Node process can exit. */
+export function scopeClock(clock: Clock, log: ErrorLog): Clock & { close(): void } {
+  const timers = createTimers(clock, log);
+  let isClosed = false;
+  return {
+    ...clock,
+    after: (delayMs, task) => (isClosed ? () => {} : timers.after(delayMs, task)),
+    close() {
+      isClosed = true;
+      timers.cancelAll();
     },
   };
 }

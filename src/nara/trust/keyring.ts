@@ -9,7 +9,7 @@
  */
 import type { DropReason } from "../base/drops.ts";
 import { createFairStore } from "../base/fair-store.ts";
-import { createListeners } from "../base/listeners.ts";
+import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import type { Crypto, ErasedNaras, SignatureClaim } from "../base/ports.ts";
 import { isTrustedTier, type TierOf, type TrustTier } from "../base/tiers.ts";
 import { decodeBase64 } from "../codec/base64.ts";
@@ -113,6 +113,8 @@ interface KeyringOptions {
   readonly tierOf?: TierOf;
   /** These naras are never pinned. */
   readonly erasures?: Pick<ErasedNaras, "has"> | undefined;
+  /** Gets the exceptions of listeners. */
+  readonly log?: ErrorLog;
 }
 
 /**
@@ -122,11 +124,11 @@ interface KeyringOptions {
 export function createKeyring(
   self: { readonly name: string; readonly id: string; readonly publicKey: string },
   nowMs: () => number,
-  { onConflict, tierOf = () => "new", erasures }: KeyringOptions = {},
+  { onConflict, tierOf = () => "new", erasures, log }: KeyringOptions = {},
 ): Keyring {
   const nameOfId = new Map<string, string>();
-  const pinListeners = createListeners<IdOwner>();
-  const forgetListeners = createListeners<string>();
+  const pinListeners = createListeners<IdOwner>(log);
+  const forgetListeners = createListeners<string>(log);
 
   const onForgotten = (name: string, { id }: PinnedKey): void => {
     nameOfId.delete(id);

@@ -99,7 +99,7 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
   const parsedValues = new WeakMap<DataRecord, unknown>();
   const local = new Map<string, string>();
   const migrations = new Map<string, Migration>();
-  const changes = createListeners<readonly DataRecord[]>();
+  const changes = createListeners<readonly DataRecord[]>({ error: warn });
   let isLoaded = false;
   const mutex = pLimit(1);
 

@@ -51,7 +51,7 @@ export const gossipService = builtInService({
     /** In read-only mode, a nara sends no zines, as in the mode "mqtt". */
     const mode = (): TransportMode =>
       settings.manners.readOnly ? "mqtt" : settings.transport.mode();
-    const countChanges = createListeners<void>();
+    const countChanges = createListeners<void>(nara.log);
     let counts: ZineCounts = {
       sent: 0,
       received: 0,

@@ -61,12 +61,12 @@ export const presenceService = builtInService({
   messages: [howdy, newspaper],
   setup(nara) {
     const { me, clock, keyring, ledger, listening, lives, mesh, settings } = nara;
-    const ownChanges = createListeners<void>();
-    const neighbourChanges = createListeners<string>();
-    const forgotten = createListeners<string>();
-    const sightings = createListeners<Sighting>();
-    const missedMessages = createListeners<bigint>();
-    const unanswered = createListeners<string>();
+    const ownChanges = createListeners<void>(nara.log);
+    const neighbourChanges = createListeners<string>(nara.log);
+    const forgotten = createListeners<string>(nara.log);
+    const sightings = createListeners<Sighting>(nara.log);
+    const missedMessages = createListeners<bigint>(nara.log);
+    const unanswered = createListeners<string>(nara.log);
     const statusSources: StatusSources = {
       place: () => undefined,
       stash: () => ({ stored: 0, bytes: 0, confidants: 0 }),

@@ -78,7 +78,7 @@ export const socialService = builtInService({
   setup(nara, { presence, direct }) {
     const { me, clock, random, ledger } = nara;
     const { own } = presence;
-    const ownerTeases = createListeners<string>();
+    const ownerTeases = createListeners<string>(nara.log);
     const mayTeaseNow = (): boolean =>
       nara.settings.manners.teasesOthers && presence.maySocialise();
     const nowS = (): number => secondsOf(clock.nowNs());

@@ -1,0 +1,69 @@
+/** A failure stays local, and `stop()` stops everything. */
+import { expect, test } from "vitest";
+import { createNetwork, onlineStates } from "../../tests/support/network.ts";
+import type { Nara } from "./nara.ts";
+import { builtInService, type ServiceContext } from "./runtime/service.ts";
+import { createSimulatedCrypto } from "./testing/simulated-crypto.ts";
+
+const crypto = createSimulatedCrypto();
+const fail = (): never => {
+  throw new Error("broken listener");
+};
+
+test.for<[string, (nara: Nara, listener: () => void) => unknown]>([
+  ["the view", (nara, listener) => nara.watch(listener)],
+  ["the ledger", (nara, listener) => nara.runtime.ledger.onAdd(listener)],
+  ["the keyring", (nara, listener) => nara.runtime.keyring.onKeyPinned(listener)],
+])("a listener of %s that throws is logged, and affects nobody else", async ([, listen]) => {
+  const { clock, join, errors } = createNetwork({ crypto });
+  const alice = join("alice");
+  let laterCalls = 0;
+  listen(alice, fail);
+  listen(alice, async () => fail());
+  listen(alice, () => laterCalls++);
+  join("bob");
+  await clock.pass({ seconds: 20 });
+  join("carol");
+  await clock.pass({ seconds: 20 });
+  expect(onlineStates(alice)).toEqual({ bob: "ONLINE", carol: "ONLINE" });
+  expect(laterCalls).toBeGreaterThan(0);
+  expect(errors).toHaveLength(2 * laterCalls);
+  expect(JSON.stringify(errors[0])).toContain("broken listener");
+});
+
+/** Alice, with a service that gives its context to the test. */
+async function startWithContext() {
+  const network = createNetwork({ crypto });
+  const contexts: ServiceContext[] = [];
+  const probe = builtInService({
+    name: "probe",
+    setup(nara) {
+      contexts.push(nara);
+      return {};
+    },
+  });
+  const alice = network.join("alice", { extraServices: [probe] });
+  await network.clock.pass({ seconds: 20 });
+  return { ...network, alice, context: contexts[0]! };
+}
+
+test("a timer that throws is logged, and later timers still run", async () => {
+  const { clock, context, errors } = await startWithContext();
+  let hasRun = false;
+  context.after(10, fail);
+  context.after(20, async () => fail());
+  context.after(30, () => (hasRun = true));
+  await clock.pass({ seconds: 1 });
+  expect(hasRun).toBe(true);
+  expect(errors).toHaveLength(2);
+});
+
+test("after stop, no timer of the nara remains or can be set", async () => {
+  const { clock, alice, context } = await startWithContext();
+  const fired: string[] = [];
+  context.after(60_000, () => fired.push("before"));
+  await Promise.all([alice.stop(), clock.pass({ seconds: 10 })]);
+  context.after(1, () => fired.push("service"));
+  await clock.pass({ minutes: 5 });
+  expect(fired).toEqual([]);
+});
