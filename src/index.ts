@@ -22,7 +22,11 @@ import type { NaraView } from "./nara/view/view-parts.ts";
 export { accept, type Outcome, refuse } from "./nara/base/outcome.ts";
 export { bool, float64, list, safeInt, struct, text } from "./nara/codec/go-types.ts";
 export { ephemeral, meshRequest } from "./nara/runtime/message-patterns.ts";
-export { type Service, type ServiceContext, service } from "./nara/runtime/service.ts";
+export {
+  type PublicContext as ServiceContext,
+  type Service,
+  service,
+} from "./nara/runtime/service.ts";
 export { command, shortText } from "./nara/runtime/service-api.ts";
 export { collection } from "./nara/user-data/records.ts";
 /** For websites that show naras without this library (docs/how-to/embedding.md). */
