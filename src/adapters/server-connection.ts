@@ -1,5 +1,5 @@
 /** Connects a nara to a server: to its relay, and to its plaza or another one. */
-import type { MeshTransport } from "../nara/base/mesh-transport.ts";
+import { type MeshTransport, noMesh } from "../nara/base/mesh-transport.ts";
 import type {
   Cancel,
   Clock,
@@ -16,7 +16,6 @@ import { utf8 } from "../nara/codec/utf8.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
 import { createTunnelClient, type TunnelClient } from "./mesh/tunnel-client.ts";
-import { noMesh } from "./no-mesh.ts";
 import { withNewClientIds } from "./plaza/mqtt-plaza.ts";
 import { createWebSocketPlaza } from "./plaza/mqtt-web-socket.ts";
 
@@ -218,7 +217,7 @@ export const keptChauTopic = "chau";
  * A village has no relay. So a nara leaves its chau with the plaza of the village, which publishes it if the
  * nara disappears (docs/explanation/hosts.md).
  */
-export function connectOnWebsite<Mesh extends MeshTransport>(
+function connectOnWebsite<Mesh extends MeshTransport>(
   plaza: Plaza,
   mesh: Mesh,
 ): { readonly plaza: Plaza; readonly mesh: Mesh } {

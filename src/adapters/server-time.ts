@@ -17,7 +17,7 @@ export interface ServerTime extends TimeSource {
   onChange(listener: (change: { readonly isFirstAnswer: boolean }) => void): Cancel;
 }
 
-export interface ServerTimeParts extends Pick<Clock, "after"> {
+export interface ServerTimeDeps extends Pick<Clock, "after"> {
   readonly device: TimeSource;
   /** Unix milliseconds; undefined if the server does not answer. Never rejects. */
   askServer(): Promise<number | undefined>;
@@ -28,7 +28,7 @@ const toleranceMs = 3000;
 const requestTimeoutMs = 10_000;
 const askAgainAfterMs = 5000;
 
-export function createServerTime({ device, askServer, after }: ServerTimeParts): ServerTime {
+export function createServerTime({ device, askServer, after }: ServerTimeDeps): ServerTime {
   const changes = createListeners<{ readonly isFirstAnswer: boolean }>();
   /** It changes when somebody sets the clock, and in some browsers during a sleep. */
   const originMs = (): number => device.wallMs() - device.monotonicMs();

@@ -3,8 +3,7 @@
  * and thaw. It keeps its soul and loses its memory.
  */
 
-import { noMesh } from "../../src/adapters/no-mesh.ts";
-import type { Guide } from "../../src/nara/base/mesh-transport.ts";
+import { type Guide, noMesh } from "../../src/nara/base/mesh-transport.ts";
 import type { Clock, Crypto, LogLine, Plaza } from "../../src/nara/base/ports.ts";
 import type { MemoryProfile } from "../../src/nara/identity/host.ts";
 import type { Identity } from "../../src/nara/identity/identity.ts";

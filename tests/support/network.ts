@@ -2,8 +2,7 @@
 
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNodeCrypto, createServerCrypto } from "../../src/adapters/crypto/server-crypto.ts";
-import { noMesh } from "../../src/adapters/no-mesh.ts";
-import type { Guide, MeshTransport } from "../../src/nara/base/mesh-transport.ts";
+import { type Guide, type MeshTransport, noMesh } from "../../src/nara/base/mesh-transport.ts";
 import type { Crypto, ErasedNaras, Plaza } from "../../src/nara/base/ports.ts";
 import type { ServerApi } from "../../src/nara/base/server-api.ts";
 import type { CurrentTexts } from "../../src/nara/base/texts.ts";

@@ -1,7 +1,7 @@
 /** A nara that listens and has the checkpoint service, on a plaza without other naras. */
 
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
-import { noMesh } from "../../src/adapters/no-mesh.ts";
+import { noMesh } from "../../src/nara/base/mesh-transport.ts";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { accept } from "../../src/nara/base/outcome.ts";
 import type { KeyPair } from "../../src/nara/base/ports.ts";

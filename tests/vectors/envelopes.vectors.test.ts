@@ -8,11 +8,6 @@ import type { SignatureClaim } from "../../src/nara/base/ports.ts";
 import { goString } from "../../src/nara/codec/go-format.ts";
 import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
 import {
-  ledgerRequest,
-  ledgerResponse,
-  legacyEvent,
-} from "../../src/nara/events/event-messages.ts";
-import {
   actorOf,
   contentOf,
   decodeSyncEvent,
@@ -30,6 +25,9 @@ import {
   answerLedgerRequest,
   fromLegacy,
   type LegacyEvent,
+  ledgerRequest,
+  ledgerResponse,
+  legacyEvent,
   legacyId,
   legacyText,
   readLedgerRequest,

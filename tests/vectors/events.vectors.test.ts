@@ -13,11 +13,6 @@ import { decodeGo, decodeGoStream, encodeGo, type GoType } from "../../src/nara/
 import type { JsonLimits } from "../../src/nara/codec/json-reader.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import {
-  ledgerRequest,
-  ledgerResponse,
-  syncRequest,
-} from "../../src/nara/events/event-messages.ts";
-import {
   actorOf,
   contentOf,
   decodeSyncEvent,
@@ -37,6 +32,8 @@ import {
   wireEvent,
 } from "../../src/nara/events/sync-event.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
+import { ledgerRequest, ledgerResponse } from "../../src/nara/sync/legacy-ledger.ts";
+import { syncRequest } from "../../src/nara/sync/sync-request.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import {
   importRequestType,

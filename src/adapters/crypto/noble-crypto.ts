@@ -73,7 +73,7 @@ function fromLittleEndian(bytes: Uint8Array): bigint {
 // ── Checks of the encoding before any arithmetic (RFC 8032 §5.1; docs/explanation/ed25519.md)
 
 /** Bytes of a seed, a public key, and of each half of a signature (RFC 8032 §5.1.5, §5.1.6). */
-export const encodingBytes = 32;
+const encodingBytes = 32;
 
 const littleEndian = (value: bigint): Uint8Array =>
   hexToBytes(value.toString(16).padStart(2 * encodingBytes, "0")).reverse();
@@ -88,10 +88,10 @@ const orderEightY = 0x05fc536d880238b13933c6d305acdfd5f098eff289f4c345b027b2c28f
 const orderEightYs = [orderEightY, curve.p - orderEightY].map(littleEndian);
 
 /** The first half of a signature: an encoded point. */
-export const pointOf = (signature: Uint8Array): Uint8Array => signature.subarray(0, encodingBytes);
+const pointOf = (signature: Uint8Array): Uint8Array => signature.subarray(0, encodingBytes);
 
 /** The second half of a signature: a scalar, little-endian. */
-export const scalarOf = (signature: Uint8Array): Uint8Array => signature.subarray(encodingBytes);
+const scalarOf = (signature: Uint8Array): Uint8Array => signature.subarray(encodingBytes);
 
 /**
  * Whether the key and the signature have the right length and S < L. Go refuses all others without

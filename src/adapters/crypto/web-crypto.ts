@@ -86,12 +86,12 @@ function verdictsOf(
 }
 
 /** @throws (rejects) when the engine has no Ed25519 or refuses the key. */
-export function importPublicKey(subtle: SubtleCrypto, publicKey: Uint8Array): Promise<CryptoKey> {
+function importPublicKey(subtle: SubtleCrypto, publicKey: Uint8Array): Promise<CryptoKey> {
   return subtle.importKey("raw", publicKey as Uint8Array<ArrayBuffer>, "Ed25519", true, ["verify"]);
 }
 
 /** The engine's own verdict. */
-export function verifyWith(
+function verifyWith(
   subtle: SubtleCrypto,
   key: CryptoKey,
   { message, signature }: SignatureClaim,

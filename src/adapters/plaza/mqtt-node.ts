@@ -64,7 +64,7 @@ export interface BrokerStream {
  *
  * @param insecure accept any certificate.
  */
-export function openBrokerStream(url: PlazaUrl, insecure: boolean): BrokerStream {
+function openBrokerStream(url: PlazaUrl, insecure: boolean): BrokerStream {
   return url.scheme === "ws" || url.scheme === "wss"
     ? openWebSocket(url, insecure)
     : openSocket(url, insecure);

@@ -12,7 +12,7 @@ export interface Listeners<Value> {
   notify(value: Value): void;
 }
 
-/** @param log gets the exceptions of listeners. Without it, `notify` throws them. A nara always passes it */
+/** @param log gets the exceptions of listeners. Without it, `notify` throws them. */
 export function createListeners<Value>(log?: ErrorLog): Listeners<Value> {
   const listeners = new Set<(value: Value) => void>();
   return {

@@ -2,7 +2,7 @@
  * HTTP requests and responses between naras, independent of how they are transported
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
-import type { Outcome } from "./outcome.ts";
+import { type Outcome, refuse } from "./outcome.ts";
 
 /**
  * Names in lower case, with one value each. Values are sent as UTF-8, as Go does with names that
@@ -148,3 +148,14 @@ export interface MeshTransport {
   /** Calls `listener` when `address`, `trouble` or `guides` has changed, until cancelled. */
   onChange(listener: () => void): () => void;
 }
+
+const notConnected = "this nara is not connected to the mesh";
+
+/** The mesh connection of a nara without a mesh address. It can only use the plaza. */
+export const noMesh: MeshTransport = {
+  send: async () => refuse({ type: "unreachable", why: notConnected }),
+  serve: () => () => {},
+  address: () => "",
+  trouble: () => notConnected,
+  onChange: () => () => {},
+};

@@ -5,7 +5,7 @@
 import { quips as englishQuips } from "../../locales/en/nara.ts";
 import type { Texts } from "../base/texts.ts";
 
-export const quipsPerReason = 4;
+const quipsPerReason = 4;
 
 /** The reasons that this program knows. Others may tease for any reason. */
 export type TeaseReason = keyof Texts["quips"];

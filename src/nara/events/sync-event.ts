@@ -59,8 +59,7 @@ export type Payloads = {
 };
 export type EventPayload = Payloads[EventKindName];
 
-export const isEventKindName = (name: string): name is EventKindName =>
-  Object.hasOwn(eventKinds, name);
+const isEventKindName = (name: string): name is EventKindName => Object.hasOwn(eventKinds, name);
 
 interface EventFields<Kind extends EventKindName> {
   /** 32 lower-case hex digits, computed from time, kind and content. */
@@ -185,7 +184,7 @@ export const eventId = (event: SyncEvent): string =>
   hashId(`${event.tsNs}:${event.kind}:${contentOf(event)}`);
 
 /** The text whose SHA-256 is signed (§3). */
-export const signableText = (event: SyncEvent): string =>
+const signableText = (event: SyncEvent): string =>
   `${event.id}:${event.tsNs}:${event.kind}:${event.emitter}:${contentOf(event)}`;
 
 /** The 32 bytes that are signed. */

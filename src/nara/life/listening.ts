@@ -10,21 +10,7 @@ import { msOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
 import { type ListeningGap, provenOnlineMs } from "./fold.ts";
 
-export interface Listening {
-  /**
-   * The oldest first. The first one has no beginning, and the last one has no end while this nara cannot
-   * receive. To be called at least once a second: a longer pause between two calls is taken for a sleep.
-   */
-  gaps(): readonly ListeningGap[];
-  /** The last time in which this nara could not receive anything. */
-  lastGap(): ListeningGap;
-  /** The time since the last gap; 0 during one. */
-  listenedForMs(): number;
-  /** Whether a gap has ended within this time, or goes on. The time before the start does not count. */
-  hadGapWithin(ms: number): boolean;
-  /** A message was dropped unread, or has not arrived in time. */
-  noteLoss(): void;
-}
+export type Listening = ReturnType<typeof createListening>;
 
 /** A longer pause between two checks is a sleep (presence-and-life, Traps: tick > 10 s late). */
 const sleptMs = 11_000;
@@ -44,7 +30,7 @@ const beforeStart: ListeningGap = { fromMs: -Infinity, toMs: Infinity };
 export function createListening(
   clock: Pick<Clock, "nowNs" | "monotonicMs">,
   canReceive: () => boolean,
-): Listening {
+) {
   let earlier: readonly ListeningGap[] = [];
   let last = beforeStart;
   let gaps: readonly ListeningGap[] = [last];
@@ -75,23 +61,31 @@ export function createListening(
   };
 
   return {
-    gaps() {
+    /**
+     * The oldest first. The first one has no beginning, and the last one has no end while this nara cannot
+     * receive. To be called at least once a second: a longer pause between two calls is taken for a sleep.
+     */
+    gaps(): readonly ListeningGap[] {
       check();
       return gaps;
     },
-    lastGap() {
+    /** The last time in which this nara could not receive anything. */
+    lastGap(): ListeningGap {
       check();
       return last;
     },
-    listenedForMs() {
+    /** The time since the last gap; 0 during one. */
+    listenedForMs(): number {
       check();
       return Math.max(0, checkedAtMs - last.toMs);
     },
-    hadGapWithin(ms) {
+    /** Whether a gap has ended within this time, or goes on. The time before the start does not count. */
+    hadGapWithin(ms: number): boolean {
       check();
       return earlier.length > 0 && last.toMs > checkedAtMs - ms;
     },
-    noteLoss() {
+    /** A message was dropped unread, or has not arrived in time. */
+    noteLoss(): void {
       const nowMs = msOf(clock.nowNs());
       const sinceLastMs = Math.abs(nowMs - lostAtMs);
       if (sinceLastMs < sameLossMs) return;

@@ -3,7 +3,7 @@ import { nsOfMs } from "../base/nanoseconds.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { alreadyChecked } from "../ledger/ledger-types.ts";
 import { createWatchedLives } from "../testing/watched-lives.ts";
-import type { Lives } from "./lives.ts";
+import { isForgettable, type Lives } from "./lives.ts";
 
 const startMs = 1_800_000_000_000;
 
@@ -39,3 +39,17 @@ test("an event from before a chau that arrives after it changes nothing, also if
   lives.takeEvent(byBob("social", 115));
   expect(bobIn(lives).online).toBe("OFFLINE");
 });
+
+const dayS = 86_400;
+
+test.each([
+  { livedDays: 0, keptDays: 7 },
+  { livedDays: 24, keptDays: 90 },
+])(
+  "a nara that was seen for $livedDays days is kept for $keptDays more",
+  ({ livedDays, keptDays }) => {
+    const life = { online: "OFFLINE", startTimeS: 1, lastSeenS: 1 + livedDays * dayS } as const;
+    expect(isForgettable(life, life.lastSeenS + keptDays * dayS)).toBe(false);
+    expect(isForgettable(life, life.lastSeenS + keptDays * dayS + 1)).toBe(true);
+  },
+);

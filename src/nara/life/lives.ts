@@ -75,7 +75,7 @@ export interface Lives {
   takeChanged(): readonly string[];
 }
 
-export interface LivesParts {
+export interface LivesDeps {
   /** The name of this nara. */
   readonly me: string;
   readonly clock: Pick<Clock, "nowNs">;
@@ -111,12 +111,12 @@ const maxEvidence = 40;
 /** Of signs that follow each other closely, one in this time is enough. */
 const signSpacingMs = 60_000;
 
-export function createLives(parts: LivesParts): Lives {
-  const { me, clock, ledger, listening, patienceMsFor } = parts;
+export function createLives(deps: LivesDeps): Lives {
+  const { me, clock, ledger, listening, patienceMsFor } = deps;
   const changed = new Set<string>();
   const watched = createFairStore<Watched>({
     max: maxLives,
-    tierOf: (name) => (name === me ? "guide" : parts.tierOf(name)),
+    tierOf: (name) => (name === me ? "guide" : deps.tierOf(name)),
     onlineMsOf: ({ folded }) => folded.uptimeMs,
     onEvicted: (name) => changed.add(name),
   });
@@ -165,7 +165,7 @@ export function createLives(parts: LivesParts): Lives {
     const old = one.evidence.filter(({ atMs }) => atMs < beforeMs);
     const { summary } = foldLife(one.summary, old, timeFor(name, beforeMs));
     // Nobody has reported a start for ten minutes, so the nara is as old as the first sign of it.
-    const firstSeenMs = parts.canAskOthers() ? (old.find(isSign)?.atMs ?? 0) : 0;
+    const firstSeenMs = deps.canAskOthers() ? (old.find(isSign)?.atMs ?? 0) : 0;
     one.summary = { ...summary, startMs: summary.startMs || firstSeenMs };
     one.evidence = one.evidence.slice(old.length);
   };
@@ -198,11 +198,11 @@ export function createLives(parts: LivesParts): Lives {
       );
 
   const isOpenToWitnesses = ({ metAtMs }: Watched, atMs: number): boolean =>
-    atMs - Math.max(metAtMs, parts.hasGuides() ? 0 : listening.lastGap().toMs) < evidenceKeptMs;
+    atMs - Math.max(metAtMs, deps.hasGuides() ? 0 : listening.lastGap().toMs) < evidenceKeptMs;
 
   /** Fills the silence around the latest gap, or the time before the first meeting, from reports. */
   const adoptReports = (name: string, one: Watched): void => {
-    const hasGuides = parts.hasGuides();
+    const hasGuides = deps.hasGuides();
     const isFromGuides = one.evidence.some(({ kind }) => kind === "guides");
     if (hasGuides && (isFromGuides || one.summary.lastSeenMs > 0)) return;
     const gapFromMs = hasGuides ? -Infinity : listening.lastGap().fromMs;

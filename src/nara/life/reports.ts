@@ -89,7 +89,7 @@ export interface CountedUptime {
   readonly isUp: boolean;
 }
 
-export const nothingCounted: CountedUptime = { atMs: 0, uptimeMs: 0, isUp: false };
+const nothingCounted: CountedUptime = { atMs: 0, uptimeMs: 0, isUp: false };
 
 /**
  * Adds up the status changes after `known`, or after the checkpoint if that is later (§5, Uptime). After a

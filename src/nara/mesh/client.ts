@@ -10,10 +10,10 @@ import { nsPerS } from "../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import { bool, decodeGoStream, encodeGo, type GoType, struct, text } from "../codec/go-types.ts";
 import type { JsonRefusal } from "../codec/json-reader.ts";
-import { syncRequest } from "../events/event-messages.ts";
 import { encodeSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import type { Coordinate } from "../identity/barrio.ts";
 import { type InSteps, runInTurns } from "../sync/event-list.ts";
+import { syncRequest } from "../sync/sync-request.ts";
 import { readSyncResponse, type SyncResponse, syncResponseClaim } from "../sync/sync-response.ts";
 import {
   checkZine,

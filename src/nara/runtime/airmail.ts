@@ -17,14 +17,7 @@ import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import { sealFor, type Vault } from "../identity/seal.ts";
 
 /** Keys and sealed texts are base64. */
-export interface Airmail {
-  /** Undefined if the key is invalid. */
-  seal(toKey: string, text: string): Promise<string | undefined>;
-  /** Undefined if it is damaged, forged, or for another nara. */
-  open(
-    sealed: string,
-  ): Promise<{ readonly fromKey: string; readonly signed: SignedMail } | undefined>;
-}
+export type Airmail = ReturnType<typeof createAirmail>;
 
 const keyBytes = 32;
 const headBytes = keyBytes + 64;
@@ -36,14 +29,18 @@ export const createAirmail = (
   keyPair: KeyPair,
   vault: Pick<Vault, "openFromOther">,
   crypto: Pick<Crypto, "verify">,
-): Airmail => ({
-  async seal(toKey, text) {
+) => ({
+  /** Undefined if the key is invalid. */
+  async seal(toKey: string, text: string): Promise<string | undefined> {
     const signature = keyPair.sign(signedBytes(toKey, text));
     const plaintext = concatBytes(keyPair.publicKey, signature, utf8(text));
     const sealed = await sealFor(decodeBase64(toKey) ?? new Uint8Array(), plaintext);
     return sealed && encodeBase64(sealed);
   },
-  async open(sealed) {
+  /** Undefined if it is damaged, forged, or for another nara. */
+  async open(
+    sealed: string,
+  ): Promise<{ readonly fromKey: string; readonly signed: SignedMail } | undefined> {
     const plaintext = await vault.openFromOther(decodeBase64(sealed) ?? new Uint8Array());
     if (plaintext === undefined) return undefined;
     const fromKey = encodeBase64(plaintext.subarray(0, keyBytes));

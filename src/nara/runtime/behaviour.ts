@@ -3,10 +3,10 @@
  * on the plaza, and the stages that it passes when it is sent and received. Services only add their
  * decisions. Events have a shorter declaration (`EventBehaviour`).
  *
- * | | stages |
+ * | pipeline | stages |
  * |---|---|
- * | send | id → sign → transport → notify |
- * | receive | decode → verify → dedupe → rate limit → handler |
+ * | emit (emitter.ts) | id → sign → transport |
+ * | receive (receiver.ts) | decode → verify → deduplicate → rate limit → dispatch |
  */
 import type { DropReason, Refusal } from "../base/drops.ts";
 import type { Outcome } from "../base/outcome.ts";

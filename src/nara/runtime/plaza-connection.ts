@@ -34,21 +34,9 @@ const reconnectPauseS = { least: 5, choices: 30 };
  */
 const subscribePausesMs = [1000, 2000];
 
-export interface PlazaConnection {
-  /** Connects. Can be called again after `leave`. */
-  start(): void;
-  /** Skips the retry delay, if one is running. */
-  reconnectNow(): void;
-  /** Disconnects until `start` is called. @param reason for people, in their present language */
-  leave(reason: () => string): void;
-  /** Sends what is still waiting, and disconnects for ever. */
-  stop(): Promise<void>;
-  /** Returns false while the plaza is not open. The message is lost then, as in the reference. */
-  publish(topic: string, payload: Uint8Array, qos: PlazaQos): boolean;
-  state(): PlazaView;
-}
+export type PlazaConnection = ReturnType<typeof createPlazaConnection>;
 
-export interface PlazaConnectionParts {
+export interface PlazaConnectionDeps {
   readonly plaza: Plaza;
   readonly clock: Clock;
   readonly random: Random;
@@ -61,8 +49,8 @@ export interface PlazaConnectionParts {
   onSubscribeRefused(filter: string): void;
 }
 
-export function createPlazaConnection(parts: PlazaConnectionParts): PlazaConnection {
-  const { plaza, clock, random } = parts;
+export function createPlazaConnection(deps: PlazaConnectionDeps) {
+  const { plaza, clock, random } = deps;
   const address = plaza.address;
   let link: PlazaLink | undefined;
   let cancelRetry: Cancel | undefined;
@@ -77,7 +65,7 @@ export function createPlazaConnection(parts: PlazaConnectionParts): PlazaConnect
   const wallMs = (): number => msOf(clock.nowNs());
   const setState = (next: PlazaView): void => {
     state = next;
-    parts.onState(next);
+    deps.onState(next);
   };
   const pause = (ms: number): Promise<void> =>
     new Promise((resolve) => {
@@ -96,7 +84,7 @@ export function createPlazaConnection(parts: PlazaConnectionParts): PlazaConnect
       if (generation !== ownGeneration) return;
       subscribed = await current.subscribe(filter);
     }
-    if (!subscribed && generation === ownGeneration) parts.onSubscribeRefused(filter);
+    if (!subscribed && generation === ownGeneration) deps.onSubscribeRefused(filter);
   };
 
   const connect = (): void => {
@@ -111,22 +99,22 @@ export function createPlazaConnection(parts: PlazaConnectionParts): PlazaConnect
     const finishOpening = async (on: PlazaLink): Promise<void> => {
       // All at the same time. Otherwise the hey_there would have to wait for a dozen answers of the
       // broker.
-      await Promise.all(parts.filters.map((filter) => subscribe(on, ownGeneration, filter)));
+      await Promise.all(deps.filters.map((filter) => subscribe(on, ownGeneration, filter)));
       if (generation !== ownGeneration || stopped) return;
       attempt = 0;
       lostAtMs = undefined;
       setState({ state: "open", address, sinceMs: wallMs() });
-      parts.onOpen();
+      deps.onOpen();
     };
     current = plaza.connect({
-      clientId: parts.clientId,
+      clientId: deps.clientId,
       onOpen() {
         if (generation !== ownGeneration) return;
         if (current === undefined) openedEarly = true;
         else void finishOpening(current);
       },
       onFrame(frame) {
-        if (generation === ownGeneration) parts.onFrame(frame);
+        if (generation === ownGeneration) deps.onFrame(frame);
       },
       onClosed(closed) {
         if (generation !== ownGeneration) return;
@@ -145,17 +133,20 @@ export function createPlazaConnection(parts: PlazaConnectionParts): PlazaConnect
     if (openedEarly && generation === ownGeneration) void finishOpening(current);
   };
   return {
-    start() {
+    /** Connects. Can be called again after `leave`. */
+    start(): void {
       if (link !== undefined || cancelRetry !== undefined || stopped) return;
       attempt = 0;
       connect();
     },
-    reconnectNow() {
+    /** Skips the retry delay, if one is running. */
+    reconnectNow(): void {
       if (cancelRetry === undefined || stopped) return;
       cancelRetry();
       connect();
     },
-    leave(reason) {
+    /** Disconnects until `start` is called. @param reason for people, in their present language */
+    leave(reason: () => string): void {
       if (stopped) return;
       cancelRetry?.();
       cancelRetry = undefined;
@@ -174,7 +165,8 @@ export function createPlazaConnection(parts: PlazaConnectionParts): PlazaConnect
       });
       void leaving?.close();
     },
-    async stop() {
+    /** Sends what is still waiting, and disconnects for ever. */
+    async stop(): Promise<void> {
       stopped = true;
       cancelRetry?.();
       const leaving = link;
@@ -182,10 +174,11 @@ export function createPlazaConnection(parts: PlazaConnectionParts): PlazaConnect
       await leaving?.close();
       generation += 1;
     },
-    publish(topic, payload, qos) {
+    /** Returns false while the plaza is not open. The message is lost then, as in the reference. */
+    publish(topic: string, payload: Uint8Array, qos: PlazaQos): boolean {
       return state.state === "open" && link !== undefined && link.publish(topic, payload, qos);
     },
-    state: () => state,
+    state: (): PlazaView => state,
   };
 }
 

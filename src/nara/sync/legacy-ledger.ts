@@ -15,11 +15,10 @@
 import type { DropReason } from "../base/drops.ts";
 import { maxEntries } from "../base/limits.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
-import { decodeGo, encodeGo, type ValueOf } from "../codec/go-types.ts";
+import { decodeGo, encodeGo, int64, list, struct, text, type ValueOf } from "../codec/go-types.ts";
 import { hashId } from "../codec/hash-id.ts";
 import type { JsonRefusal } from "../codec/json-reader.ts";
 import { utf8Length } from "../codec/utf8.ts";
-import { ledgerRequest, ledgerResponse, legacyEvent } from "../events/event-messages.ts";
 import {
   newSyncEvent,
   type SyncEvent,
@@ -27,6 +26,25 @@ import {
   whyInvalid,
 } from "../events/sync-event.ts";
 import { isValidPeerName } from "../identity/names.ts";
+
+/** Topic on the plaza: `nara/ledger/{peer}/request`. */
+export const ledgerRequest = struct({ From: text, Subjects: list(text) });
+
+/** A social event in such a response. It has another form than other events. */
+export const legacyEvent = struct({
+  ID: text,
+  /** Nanoseconds. */
+  Timestamp: int64,
+  Type: text,
+  Actor: text,
+  Target: text,
+  Reason: text,
+  Witness: text,
+  Signature: text,
+});
+
+/** Topic on the plaza: `nara/ledger/{From}/response`. */
+export const ledgerResponse = struct({ From: text, Events: list(legacyEvent) });
 
 export type LegacyEvent = ValueOf<typeof legacyEvent>;
 

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { syncRequest } from "../events/event-messages.ts";
 import { evidencePayload } from "../events/social.ts";
 import {
   encodeSyncEvent,
@@ -19,7 +18,7 @@ import {
   maxZineEvents,
   type ZineAuthor,
 } from "./shareable-events.ts";
-import { writeSyncAnswer } from "./sync-request.ts";
+import { syncRequest, writeSyncAnswer } from "./sync-request.ts";
 
 const nowNs = 1_700_000_000_000_000_000n;
 const [alice, bob] = [personNamed("alice"), personNamed("bob")];

@@ -13,13 +13,39 @@
 import { maxSyncEvents } from "../base/limits.ts";
 import { type Outcome, refuse } from "../base/outcome.ts";
 import type { Random } from "../base/ports.ts";
-import { decodeGoStream, type ValueOf } from "../codec/go-types.ts";
-import { syncRequest } from "../events/event-messages.ts";
+import {
+  decodeGoStream,
+  int64,
+  list,
+  omitEmpty,
+  struct,
+  text,
+  type ValueOf,
+} from "../codec/go-types.ts";
 import { newestFirst, oldestFirst, type SyncEvent } from "../events/sync-event.ts";
 import { type EventFilter, matcherOf, noFilter } from "./event-filter.ts";
 import type { Author } from "./event-list.ts";
 import { sampleEvents } from "./sample.ts";
 import { type EventPage, type PrintEvent, writeSyncResponse } from "./sync-response.ts";
+
+/** The wire format. */
+export const syncRequest = struct({
+  from: text,
+  services: list(text),
+  subjects: list(text),
+  /** "sample", "page" or "recent". Anything else means the old mode. */
+  mode: omitEmpty(text),
+  sample_size: omitEmpty(int64),
+  /** Decimal nanoseconds. */
+  cursor: omitEmpty(text),
+  page_size: omitEmpty(int64),
+  limit: omitEmpty(int64),
+  /** Nanoseconds. */
+  since_time: omitEmpty(int64),
+  slice_index: omitEmpty(int64),
+  slice_total: omitEmpty(int64),
+  max_events: omitEmpty(int64),
+});
 
 export interface SyncAnswerer extends Author {
   readonly nowNs: bigint;

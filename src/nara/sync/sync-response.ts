@@ -5,9 +5,8 @@
 import { nsPerS } from "../base/nanoseconds.ts";
 import { accept, type Outcome } from "../base/outcome.ts";
 import { noSharing, type SignatureClaim } from "../base/ports.ts";
-import { encodeGo, int64, text } from "../codec/go-types.ts";
+import { encodeGo, int64, list, omitEmpty, raw, struct, text } from "../codec/go-types.ts";
 import type { JsonRefusal } from "../codec/json-reader.ts";
-import { syncResponse } from "../events/event-messages.ts";
 import { encodeSyncEvent, hasIdField, type SyncEvent, withKnownId } from "../events/sync-event.ts";
 import {
   type Author,
@@ -19,6 +18,16 @@ import {
   readListMessage,
   signList,
 } from "./event-list.ts";
+
+/** The wire format. Its events are already printed as JSON. */
+export const syncResponse = struct({
+  from: text,
+  events: list(raw),
+  next_cursor: omitEmpty(text),
+  /** Unix seconds. */
+  ts: omitEmpty(int64),
+  sig: omitEmpty(text),
+});
 
 export interface EventPage {
   /** The oldest first. */

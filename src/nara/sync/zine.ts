@@ -8,9 +8,8 @@ import { maxFutureNs, maxSyncEvents } from "../base/limits.ts";
 import { nsOfS, nsPerS } from "../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { SignatureClaim } from "../base/ports.ts";
-import { encodeGo, int64, text } from "../codec/go-types.ts";
+import { encodeGo, int64, list, raw, struct, text } from "../codec/go-types.ts";
 import type { JsonRefusal } from "../codec/json-reader.ts";
-import { zine } from "../events/event-messages.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Intake } from "../trust/intake.ts";
 import {
@@ -23,6 +22,15 @@ import {
   readListMessage,
   signList,
 } from "./event-list.ts";
+
+/** The wire format. Its events are already printed as JSON. */
+export const zine = struct({
+  from: text,
+  /** Unix seconds. */
+  created_at: int64,
+  events: list(raw),
+  signature: text,
+});
 
 export interface Zine extends EventList {
   /** Name of the nara that made it. */

@@ -31,7 +31,7 @@ export interface VoteClaim extends SignatureClaim {
   readonly isTrusted: boolean;
 }
 
-export interface CheckpointProofParts {
+export interface CheckpointProofDeps {
   readonly keyring: Pick<Keyring, "keyOfId" | "ownersOfId" | "nameOfId" | "idOf">;
   readonly tierOf: TierOf;
   keyBytes(base64: string): Uint8Array | undefined;
@@ -40,9 +40,9 @@ export interface CheckpointProofParts {
 /** Returns the votes to verify. `provesCheckpoint` tells whether enough of them are valid. */
 export function votesToVerify(
   checkpoint: CheckpointPayload,
-  parts: CheckpointProofParts,
+  deps: CheckpointProofDeps,
 ): Outcome<readonly VoteClaim[], Refusal> {
-  const { keyring, tierOf, keyBytes } = parts;
+  const { keyring, tierOf, keyBytes } = deps;
   const isTrusted = (name = ""): boolean => isTrustedTier(tierOf(name));
   if (checkpoint.as_of_time < cutoffS) return refuse({ reason: "stale" });
   const voterIds = checkpoint.voter_ids ?? [];
@@ -110,7 +110,7 @@ const countVoters = (claims: readonly VoteClaim[]): number =>
 function whySubjectNotKnown(
   name: string,
   id: string,
-  keyring: CheckpointProofParts["keyring"],
+  keyring: CheckpointProofDeps["keyring"],
 ): Refusal | undefined {
   const known = keyring.idOf(name);
   if (id !== "" && known === id) return undefined;

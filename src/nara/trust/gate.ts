@@ -23,7 +23,7 @@ import {
 } from "../events/sync-event.ts";
 import { alreadyChecked, type CheckedEvent } from "../ledger/ledger-types.ts";
 import {
-  type CheckpointProofParts,
+  type CheckpointProofDeps,
   provesCheckpoint,
   type VoteClaim,
   votesToVerify,
@@ -59,10 +59,10 @@ export type Judgement =
   | { readonly proof: "vouched"; readonly event: CheckedEvent; readonly voucher: string }
   | Refusal;
 
-export interface EventGateParts {
+export interface EventGateDeps {
   readonly clock: Pick<Clock, "nowNs">;
   readonly crypto: Pick<Crypto, "verify">;
-  readonly keyring: Pick<Keyring, "keyOf"> & CheckpointProofParts["keyring"];
+  readonly keyring: Pick<Keyring, "keyOf"> & CheckpointProofDeps["keyring"];
   readonly tierOf: TierOf;
   /** Name of this nara. */
   readonly me: string;
@@ -90,8 +90,8 @@ const sliceBytes = digestBytes + signatureBytes;
 /** Number of decoded keys that are kept. */
 const maxDecodedKeys = 4096;
 
-export function createEventGate(parts: EventGateParts): EventGate {
-  const { clock, crypto, keyring, tierOf, me } = parts;
+export function createEventGate(deps: EventGateDeps): EventGate {
+  const { clock, crypto, keyring, tierOf, me } = deps;
   const hasher = createTextHasher();
   const keyBytes = createKeyDecoder();
 
@@ -142,7 +142,7 @@ export function createEventGate(parts: EventGateParts): EventGate {
     const key = embeddedKey?.(payload) ?? keyring.keyOf(emitter);
     if (key === undefined) {
       // Naras on the plaza send their keys there, so nobody needs to ask for them.
-      if (source.path !== "plaza") parts.onUnknown?.(emitter);
+      if (source.path !== "plaza") deps.onUnknown?.(emitter);
       return { reason: "unknown_sender" };
     }
     const publicKey = keyBytes(key);
@@ -194,7 +194,7 @@ export function createEventGate(parts: EventGateParts): EventGate {
     if (verdicts[0] !== true) return { reason: "invalid_signature" };
     if (isTimeCheckedLast(event, source)) {
       const aheadNs = nowNs - event.tsNs;
-      parts.noteSkew?.(event.emitter, msOf(aheadNs));
+      deps.noteSkew?.(event.emitter, msOf(aheadNs));
       if (aheadNs < -maxFutureNs) return { reason: "future" };
     }
     return { proof: "proven", event, signedWith, claimedId };

@@ -11,7 +11,7 @@ import { addEvent } from "../testing/add-event.ts";
 import { createMeshNara, personNamed } from "../testing/mesh-nara.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { createEventGate, type EventGate } from "./gate.ts";
-import { createIntake } from "./intake.ts";
+import { createIntake, createSubjectLimiter } from "./intake.ts";
 import { createKeyring } from "./keyring.ts";
 
 const event = (index: number) =>
@@ -177,4 +177,27 @@ test("an event is refused if its author's name gets another key during the verif
     path: "direct",
   });
   expect(taken).toEqual({ added: 0, dropped: new Map([["key_conflict", 1]]) });
+});
+
+const limits = { events: 2, windowS: 300, subjects: 3 };
+
+test("the limit applies to each subject, and starts again after the window", () => {
+  const limiter = createSubjectLimiter(limits);
+  expect([limiter.allow("bob", 0), limiter.allow("bob", 300), limiter.allow("bob", 300)]).toEqual([
+    true,
+    true,
+    false,
+  ]);
+  expect(limiter.allow("carol", 300)).toBe(true);
+  expect(limiter.allow("bob", 301)).toBe(true);
+});
+
+test("only a limited number of subjects is remembered, the latest ones", () => {
+  const counted = new Map<string, readonly number[]>();
+  const limiter = createSubjectLimiter(limits, counted);
+  limiter.allow("bob", 0);
+  limiter.allow("bob", 0);
+  for (let index = 0; index < 1000; index++) limiter.allow(`ghost-${index}`, 0);
+  expect(counted.size).toBe(3);
+  expect(limiter.allow("bob", 0)).toBe(true);
 });

@@ -26,7 +26,7 @@ import type { EventGate, IntakeSource, Judgement } from "./gate.ts";
 import type { Keyring } from "./keyring.ts";
 import { remembers } from "./personality-filter.ts";
 
-export interface IntakeParts {
+export interface IntakeDeps {
   readonly gate: EventGate;
   readonly ledger: Ledger;
   readonly sharing?: Sharing;
@@ -109,7 +109,7 @@ const maxSecondHand = 20_000;
 /** The page can show how each of the latest events has arrived: at least half this many. */
 const maxArrivals = 10_000;
 
-export function createIntake(parts: IntakeParts): Intake {
+export function createIntake(deps: IntakeDeps): Intake {
   const {
     gate,
     ledger,
@@ -120,12 +120,12 @@ export function createIntake(parts: IntakeParts): Intake {
     countDrop,
     erasures,
     sharing = noSharing,
-  } = parts;
+  } = deps;
   const limiter = createSubjectLimiter(observationLimits);
   const secondHand = createBoundedSet(maxSecondHand);
   const arrivals = createBoundedMap<IntakeSource>(maxArrivals);
   const rules = new Map<string, (event: never, source: IntakeSource) => DropReason | undefined>();
-  const isTrusted = (name: string): boolean => isTrustedTier(parts.tierOf(name));
+  const isTrusted = (name: string): boolean => isTrustedTier(deps.tierOf(name));
 
   /** True if the stored report is by another nara that is not trusted. Then the new copy may replace it. */
   const mayReplaceReport = ({ id, kind, emitter }: SyncEvent): boolean =>
@@ -164,7 +164,7 @@ export function createIntake(parts: IntakeParts): Intake {
       return undefined;
     }
     if (!bringsKey(event)) return keyring.confirm(emitter, signedWith) ? undefined : "key_conflict";
-    const isPassedOn = "from" in source && source.from !== emitter && source.from !== parts.me;
+    const isPassedOn = "from" in source && source.from !== emitter && source.from !== deps.me;
     // The id is only claimed, because nobody signed it.
     const verdict = isPassedOn
       ? keyring.pinIntroduced(emitter, signedWith, source.from)
@@ -225,8 +225,8 @@ export function createIntake(parts: IntakeParts): Intake {
       rules.get(judged.event.kind)?.(judged.event as never, source);
     if (refusal !== undefined) return refusal;
     // The own events that come back are from an earlier run, about which others are the witnesses.
-    if (judged.proof === "proven" && judged.event.emitter !== parts.me)
-      parts.lives?.takeEvent(judged.event);
+    if (judged.proof === "proven" && judged.event.emitter !== deps.me)
+      deps.lives?.takeEvent(judged.event);
     if (!remembers(personality, judged.event)) {
       if (judged.proof === "proven") {
         ignoredTeases?.add(judged.event);
@@ -246,7 +246,7 @@ export function createIntake(parts: IntakeParts): Intake {
     if ("from" in source && source.from !== event.emitter) secondHand.add(event.id);
     // Anybody who passes the event on could have changed the id.
     const claimedId = judged.proof === "proven" && source.path === "plaza" ? judged.claimedId : "";
-    parts.onTaken?.({ event, source, claimedId });
+    deps.onTaken?.({ event, source, claimedId });
     return undefined;
   };
 
@@ -336,18 +336,6 @@ const reporterOf = (judged: BelievedEvent): string =>
 /** Old events come in any order. Their number is limited only by the ledger. */
 const isLive = ({ path }: IntakeSource): boolean => path !== "sync" && path !== "import";
 
-/**
- * Limits the number of events about one nara within a period of event time, whoever sent them
- * (docs/reference/protocol/events-and-ledger.md §5, rate limit).
- */
-export interface SubjectLimiter {
-  /**
-   * Counts an event about `subject` with time `tS`, Unix seconds. Returns false, and does not count
-   * it, if there are too many.
-   */
-  allow(subject: string, tS: number): boolean;
-}
-
 interface SubjectLimits {
   readonly events: number;
   readonly windowS: number;
@@ -361,13 +349,22 @@ interface SubjectLimits {
 /** Limits of the reference, which never applies them. The limit on subjects is an addition. */
 export const observationLimits: SubjectLimits = { events: 10, windowS: 300, subjects: 2000 };
 
-/** @param counted stores the times of the counted events, by subject */
+/**
+ * Limits the number of events about one nara within a period of event time, whoever sent them
+ * (docs/reference/protocol/events-and-ledger.md §5, rate limit).
+ *
+ * @param counted stores the times of the counted events, by subject
+ */
 export function createSubjectLimiter(
   { events, windowS, subjects }: SubjectLimits,
   counted = new Map<string, readonly number[]>(),
-): SubjectLimiter {
+) {
   return {
-    allow(subject, tS) {
+    /**
+     * Counts an event about `subject` with time `tS`, Unix seconds. Returns false, and does not count
+     * it, if there are too many.
+     */
+    allow(subject: string, tS: number): boolean {
       // Later events count too. Otherwise a sender could avoid the limit with old dates.
       const within = (counted.get(subject) ?? []).filter((earlierS) => earlierS >= tS - windowS);
       if (within.length >= events) return false;
@@ -382,38 +379,29 @@ export function createSubjectLimiter(
  * the ledger or in zines, and change no opinion. They are kept here because the owner of the nara
  * wants to know who teased it, and whom it teased.
  */
-export interface IgnoredTeases {
-  /** Whether the event is a tease of or by this nara. */
-  isWanted(event: SyncEvent): boolean;
-  /** @param event proven, and wanted */
-  add(event: SyncEvent): void;
-  get(id: string): SyncEvent | undefined;
-  /** Forgets the teases of and by this nara. */
-  forget(name: string): void;
-  /** In the order in which they arrived. */
-  all(): readonly SyncEvent[];
-}
+export type IgnoredTeases = ReturnType<typeof createIgnoredTeases>;
 
 const maxTeases = 200;
 
-export function createIgnoredTeases(
-  me: string,
-  onAdd: (tease: SyncEvent) => void = () => {},
-): IgnoredTeases {
+export function createIgnoredTeases(me: string, onAdd: (tease: SyncEvent) => void = () => {}) {
   const teases = new Map<string, SyncEvent>();
   return {
-    isWanted: ({ kind, payload }) =>
+    /** Whether the event is a tease of or by this nara. */
+    isWanted: ({ kind, payload }: SyncEvent): boolean =>
       kind === "social" &&
       payload.type === "tease" &&
       (payload.target === me || payload.actor === me),
-    add(event) {
+    /** @param event proven, and wanted */
+    add(event: SyncEvent): void {
       setNewest(teases, event.id, event, maxTeases);
       onAdd(event);
     },
-    get: (id) => teases.get(id),
-    forget(name) {
+    get: (id: string): SyncEvent | undefined => teases.get(id),
+    /** Forgets the teases of and by this nara. */
+    forget(name: string): void {
       for (const [id, tease] of teases) if (namesIn(tease).includes(name)) teases.delete(id);
     },
-    all: () => [...teases.values()],
+    /** In the order in which they arrived. */
+    all: (): readonly SyncEvent[] => [...teases.values()],
   };
 }

@@ -286,17 +286,15 @@ export function createKeyring(
   };
 }
 
-export interface ListSignatureParts {
-  readonly keyring: Pick<Keyring, "keyOf" | "confirm">;
-  readonly crypto: Pick<Crypto, "verify">;
-}
-
 /**
  * Whether the pinned key of this name has signed a zine or a sync response. The signature covers the name, so the name is
  * proven afterwards. False if the name got another key during the verification.
  */
 export async function verifyListAndConfirmName(
-  { keyring, crypto }: ListSignatureParts,
+  {
+    keyring,
+    crypto,
+  }: { keyring: Pick<Keyring, "keyOf" | "confirm">; crypto: Pick<Crypto, "verify"> },
   name: string,
   claimOf: (publicKey: Uint8Array) => SignatureClaim | undefined,
 ): Promise<boolean> {

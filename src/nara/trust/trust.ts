@@ -26,7 +26,7 @@ export interface Trust {
   setRecommended(naras: readonly Guide[]): void;
 }
 
-export interface TrustParts {
+export interface TrustDeps {
   /** The name of this nara. */
   readonly me: string;
   readonly clock: Pick<Clock, "monotonicMs">;
@@ -39,7 +39,7 @@ const minutesToStay = 10;
 const minutesToBeTrusted = 1440;
 const trustingMs = 600_000;
 
-export function createTrust({ me, clock, keyring, guides, onlineMinutesOf }: TrustParts): Trust {
+export function createTrust({ me, clock, keyring, guides, onlineMinutesOf }: TrustDeps): Trust {
   let keysOfRecommended: ReadonlyMap<string, string> = new Map();
   let trustsUntilMs = Infinity;
   keyring.onKeyPinned(() => {

@@ -1,8 +1,7 @@
 /** Starts and stops the naras that live in the server. They are the same program as in a page. */
 
 import { isDeepStrictEqual } from "node:util";
-import { noMesh } from "../../adapters/no-mesh.ts";
-import type { Guide, MeshTransport } from "../../nara/base/mesh-transport.ts";
+import { type Guide, type MeshTransport, noMesh } from "../../nara/base/mesh-transport.ts";
 import type {
   Cancel,
   Clock,

@@ -4,10 +4,14 @@ import { maxFrameBytes } from "../../base/limits.ts";
 import type { MeshResponse } from "../../base/mesh-transport.ts";
 import type { Clock } from "../../base/ports.ts";
 import { bool, encodeGo, int64, list, raw, struct, text } from "../../codec/go-types.ts";
-import { syncRequest } from "../../events/event-messages.ts";
 import type { Ledger } from "../../ledger/ledger-types.ts";
 import { eventsForRequest } from "../../sync/shareable-events.ts";
-import { readSyncRequest, type SyncRequest, writeSyncAnswer } from "../../sync/sync-request.ts";
+import {
+  readSyncRequest,
+  type SyncRequest,
+  syncRequest,
+  writeSyncAnswer,
+} from "../../sync/sync-request.ts";
 import { createEventPrinter, printFirstThatFit } from "../../sync/sync-response.ts";
 import {
   jsonAnswer,
