@@ -6,7 +6,7 @@ import { connectToServer, socketUrl } from "./adapters/server-connection.ts";
 import { accept } from "./nara/base/outcome.ts";
 import type { Cancel, DeviceStore, Log } from "./nara/base/ports.ts";
 import { identityOf, mintIdentity } from "./nara/identity/identity.ts";
-import { createNara as createAnyNara, type Nara } from "./nara/nara.ts";
+import { createNara as createAnyNara, type Nara, type NaraCommands } from "./nara/nara.ts";
 import type { Service } from "./nara/runtime/service.ts";
 import {
   asMethods,
@@ -15,7 +15,6 @@ import {
   type ViewsOf,
 } from "./nara/runtime/service-api.ts";
 import { inviterIn } from "./nara/services/friends/invitation.ts";
-import type { ServiceCommands } from "./nara/services/service-list.ts";
 import type { NaraView } from "./nara/view/view-parts.ts";
 
 /** For your own services (docs/tutorials/writing-a-service.md). */
@@ -50,10 +49,10 @@ export interface NaraOptions<Own = never> {
 
 /** The commands of all its services are methods, for example `tease`, `play` and `sendPostcard`. */
 export type LibraryNara<Own = never> = NaraControls<NaraView & ViewsOf<Own>> &
-  ServiceCommands &
+  NaraCommands &
   CommandsOf<Own>;
 
-export interface NaraControls<View> extends Pick<Nara, "name" | "start" | "stash"> {
+export interface NaraControls<View> extends Pick<Nara, "name" | "start"> {
   view(): View;
   /** With soul and name, the same nara can live again. Keep the soul secret. */
   readonly soul: string;
@@ -98,7 +97,6 @@ export async function createNara<Own extends Service = never>(
   const controls: NaraControls<NaraView> = {
     name: nara.name,
     start: nara.start,
-    stash: nara.stash,
     view: nara.view,
     watch: (part, listener) =>
       nara.watch((changes) => {

@@ -1,4 +1,5 @@
 /** Creates the services of a nara, and connects them with each other. */
+
 import type { KeyPair, Ports } from "./base/ports.ts";
 import type { Identity } from "./identity/identity.ts";
 import type { Service } from "./runtime/service.ts";
@@ -13,6 +14,7 @@ import { presenceService } from "./services/presence/presence.ts";
 import { listedServices } from "./services/service-list.ts";
 import { socialService } from "./services/social/social.ts";
 import { trendsService } from "./services/trends.ts";
+import { recallService } from "./view/recall.ts";
 import type { ViewFeed } from "./view/view-feed.ts";
 
 export interface NaraServicesParts {
@@ -51,6 +53,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
       historyService,
       ownCloutService,
       coordinatesService,
+      recallService,
       ...listedServices,
       ...parts.extraServices,
       presenceService,

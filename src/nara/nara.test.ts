@@ -9,6 +9,7 @@ import { memoryProfile } from "./identity/host.ts";
 import type { Nara } from "./nara.ts";
 import { addEvent } from "./testing/add-event.ts";
 import { createSimulatedCrypto } from "./testing/simulated-crypto.ts";
+import { unwrap } from "./testing/unwrap.ts";
 import { withDelta } from "./view/view-parts.ts";
 
 const crypto = createSimulatedCrypto();
@@ -282,7 +283,11 @@ test("old memories that come back are no news, but are remembered", async () => 
   const ids = alice.view().timeline.map(({ id }) => id);
   expect([ids.includes(old.id), ids.includes(fresh.id)]).toEqual([false, true]);
   const query = { kinds: ["chau"], name: "ann", words: "", cursor: "", limit: 9 };
-  expect(alice.recall.details.page(query).entries.map(({ id }) => id)).toEqual([fresh.id, old.id]);
+  expect((await unwrap(alice.recallEvents(query))).entries.map(({ id }) => id)).toEqual([
+    fresh.id,
+    old.id,
+  ]);
+  expect((await alice.recallEvents({ ...query, limit: 0 })).ok).toBe(false);
 });
 
 test("the timeline shows events at the time when they happened, and the same news once", async () => {
@@ -356,9 +361,8 @@ test("after a change of the language, earlier lines, the search and refusals are
   await clock.pass({ seconds: 20 });
   alice.setTransport("gossip");
   const before = alice.view().timeline;
-  const details = alice.recall.details;
-  const found = (words: string) =>
-    details.page({ kinds: [], name: "", words, cursor: "", limit: 9 }).total;
+  const found = async (words: string) =>
+    (await unwrap(alice.recallEvents({ kinds: [], name: "", words, cursor: "", limit: 9 }))).total;
 
   texts = spanish;
   const { timeline, plaza, mesh } = alice.view();
@@ -367,6 +371,8 @@ test("after a change of the language, earlier lines, the search and refusals are
   expect(timeline.map(({ text }) => text)).toContain("ves a bob");
   expect(plaza).toMatchObject({ reason: "la plaza está desactivada" });
   expect(mesh.trouble).toBe("este nara no está conectado a la malla");
-  expect([found("bob anuncia su llegada"), found("bob says hey there")]).toEqual([1, 0]);
+  expect([await found("bob anuncia su llegada"), await found("bob says hey there")]).toEqual([
+    1, 0,
+  ]);
   expect(await alice.tease("zoe")).toEqual({ ok: false, refusal: spanish.refusals.notMet("zoe") });
 });

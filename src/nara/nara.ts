@@ -6,9 +6,7 @@
  * nara.watch((delta) => show(delta));
  * nara.start();
  */
-
 import { isolated } from "./base/listeners.ts";
-import { type Outcome, refuse } from "./base/outcome.ts";
 import type { Cancel, DeviceStore, Ports } from "./base/ports.ts";
 import { alwaysEnglish, type CurrentTexts } from "./base/texts.ts";
 import { encodeBase64 } from "./codec/base64.ts";
@@ -24,21 +22,19 @@ import type { Neighbour } from "./neighbours/neighbour.ts";
 import { createLogger } from "./runtime/log.ts";
 import { createRuntime, type Runtime } from "./runtime/runtime.ts";
 import type { ApiOf, Service } from "./runtime/service.ts";
-import { asMethods, joinTables } from "./runtime/service-api.ts";
+import { asMethods, type CommandsOf, joinTables } from "./runtime/service-api.ts";
 import { createSettings, type EarlierLife, type SettingsOptions } from "./runtime/settings.ts";
 import { scopeClock } from "./runtime/timers.ts";
-import { type Checkpoints, checkpointsService } from "./services/checkpoints/checkpoints.ts";
-import { coordinatesService } from "./services/coordinates.ts";
 import { gossipService } from "./services/gossip/gossip.ts";
 import { historyService } from "./services/history/history.ts";
 import { ownCloutService } from "./services/own-clout/own-clout.ts";
 import { presenceService } from "./services/presence/presence.ts";
 import type { ServiceCommands } from "./services/service-list.ts";
 import { socialService } from "./services/social/social.ts";
-import { type Stash, stashService } from "./services/stash/stash.ts";
+import { stashService } from "./services/stash/stash.ts";
 import type { MemoryOwner } from "./sync/dump.ts";
 import { meshView } from "./view/mesh-view.ts";
-import { createRecall, type Recall } from "./view/recall.ts";
+import { memoryView, type recallService } from "./view/recall.ts";
 import type { MeView, TransportChoice } from "./view/view.ts";
 import { createViewFeed } from "./view/view-feed.ts";
 import type { NaraView, NaraViewDelta } from "./view/view-parts.ts";
@@ -61,12 +57,12 @@ export interface NaraParts extends SettingsOptions {
   readonly webApi?: WebApiFactory;
 }
 
+export type NaraCommands = ServiceCommands & CommandsOf<typeof recallService>;
+
 /** The commands of its services are methods too, for example `tease` and `play`. */
-export interface Nara extends MemoryOwner, ServiceCommands {
+export interface Nara extends MemoryOwner, NaraCommands {
   readonly name: string;
   readonly runtime: Runtime;
-  /** Reads the remembered events, and the reasons for what the nara believes. */
-  readonly recall: Recall;
   /**
    * Changes how much the nara remembers. Events that no longer fit are forgotten in several steps.
    */
@@ -78,20 +74,10 @@ export interface Nara extends MemoryOwner, ServiceCommands {
   setTransport(choice: TransportChoice): void;
   /** Turns the web API on, or off with undefined. It answers at the mesh address. */
   setWebApi(create: WebApiFactory | undefined): void;
-  /** Reads the checkpoints about a nara, and asks for a new one about this nara. */
-  readonly checkpoints: Pick<Checkpoints, "ask">;
   /**
    * Connects to the plaza, and runs until `stop`. If the connection is lost, it is opened again.
    */
   start(): void;
-  /**
-   * The note that the device and other naras keep. See services/stash/stash.ts. A refusal is a sentence
-   * for people.
-   */
-  readonly stash: Pick<Stash, "note" | "earlier"> & {
-    /** Succeeds when the device has persisted the note or, without a device, a confidant has it. */
-    write(text: string): Promise<Outcome<void>>;
-  };
   /** Undefined while it is off. */
   readonly webApi: WebApi | undefined;
   /** What it knows about another nara. */
@@ -131,7 +117,7 @@ export function createNara(parts: NaraParts): Nara {
     runtime,
     presence,
     ownerMayTeaseAtMs: runtime.apiOf(socialService).ownerMayTeaseAtMs,
-    memory: () => recall.memory(settings.memory.mode),
+    memory: () => memoryView(runtime.ledger, settings.memory.mode),
     mesh: () =>
       meshView(
         {
@@ -188,28 +174,10 @@ export function createNara(parts: NaraParts): Nara {
   const presence = runtime.apiOf(presenceService);
   const history = runtime.apiOf(historyService);
   const ownClout = runtime.apiOf(ownCloutService);
-  const stash = runtime.apiOf(stashService);
   presence.onOwnChange(feed.meChanged);
   presence.onNeighbourChange(feed.neighbourChanged);
   presence.onNeighbourForgotten(feed.neighbourGone);
   services.connect();
-  const recall = createRecall({
-    myName: identity.name,
-    texts,
-    clock: ports.clock,
-    ledger,
-    projections: runtime.projections,
-    keyring: runtime.keyring,
-    ignoredTeases: runtime.ignoredTeases,
-    neighbours: presence.neighbours,
-    lives: runtime.lives,
-    trust: runtime.trust,
-    arrivalOf: runtime.arrivalOf,
-    place: runtime.apiOf(coordinatesService).place,
-    giver: identity,
-    cloutOrder: ownClout.order,
-    mesh,
-  });
   const requests = createNaraRequests({
     ports,
     keyPair,
@@ -219,9 +187,6 @@ export function createNara(parts: NaraParts): Nara {
     extraEndpoints: parts.extraEndpoints,
   });
   requests.setWebApi(parts.webApi);
-  /** For everything that the nara would have to send because its owner wants it. */
-  const refusalIfReadOnly = () =>
-    settings.manners.readOnly ? refuse(texts().refusals.readOnly) : undefined;
   let stopAnswering: Cancel = () => {};
   let stopping: Promise<void> | undefined;
   const stop = (): Promise<void> => {
@@ -246,10 +211,9 @@ export function createNara(parts: NaraParts): Nara {
     feed.meshChanged();
   });
 
-  const nara: Omit<Nara, keyof ServiceCommands> = {
+  const nara: Omit<Nara, keyof NaraCommands> = {
     name: identity.name,
     runtime,
-    recall,
     setMemory(memory) {
       settings.memory = memory;
       ledger.setCapacity(memory.maxEvents);
@@ -264,9 +228,6 @@ export function createNara(parts: NaraParts): Nara {
     setWebApi(create) {
       requests.setWebApi(create);
       feed.meshChanged();
-    },
-    checkpoints: {
-      ask: () => refusalIfReadOnly() ?? runtime.apiOf(checkpointsService).ask(),
     },
     start() {
       stopAnswering = ports.mesh.serve(requests.handle);
@@ -284,11 +245,6 @@ export function createNara(parts: NaraParts): Nara {
     life() {
       const { startTimeS, restarts, lastRestartS, totalUptimeS } = presence.own.life();
       return { startTimeS, restarts, lastRestartS, totalUptimeS };
-    },
-    stash: {
-      write: async (text) => refusalIfReadOnly() ?? stash.write(text, "device"),
-      note: stash.note,
-      earlier: stash.earlier,
     },
     get webApi() {
       return requests.webApi();

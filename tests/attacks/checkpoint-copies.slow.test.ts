@@ -42,7 +42,7 @@ async function createScene() {
   /** Alice asks for a checkpoint. Mallory sends copies to `receivers` when a vote agrees with the proposal. */
   const voteWithCopiesFor = async (receivers: readonly string[]): Promise<void> => {
     const start = broker.traffic.length;
-    expect(alice.checkpoints.ask().ok).toBe(true);
+    expect((await alice.proposeCheckpoint()).ok).toBe(true);
     const findSigners = () => {
       const [proposed] = heardSince(start, proposal);
       const agreeing = heardSince(start, vote).find(
@@ -92,7 +92,7 @@ test("a checkpoint from the first round does not keep its receivers from voting 
 test("a copy of a proposal with another round gets no second vote", async () => {
   const { clock, broker, alice, heardSince } = await createScene();
   const start = broker.traffic.length;
-  expect(alice.checkpoints.ask().ok).toBe(true);
+  expect((await alice.proposeCheckpoint()).ok).toBe(true);
   await clock.pass({ ms: 10 });
   for (const { topic, payload } of broker.traffic.slice(start)) {
     if (topic !== proposal.plaza?.filter) continue;

@@ -453,7 +453,7 @@ test("a nara that slept does not vote or propose until it has listened for some 
   await nara.receive("propose", proposalBy(bob, { as_of_time: nara.nowS() }));
   await nara.pass(10);
   expect(nara.published("vote")).toEqual([]);
-  expect(nara.requestCheckpoint()).toEqual({
+  expect(await nara.requestCheckpoint()).toEqual({
     ok: false,
     refusal: "Your nara was offline recently. Try again in a few minutes.",
   });

@@ -37,7 +37,7 @@ test("keys that claim the ids of confidants do not replace them", async () => {
   const openAlice = () => join("alice", { meshIp: "100.64.1.1", guides });
   const alice = openAlice();
   await clock.pass({ minutes: 3 });
-  await Promise.all([alice.stash.write("water the fern"), clock.pass({ seconds: 10 })]);
+  await Promise.all([alice.writeNote("water the fern"), clock.pass({ seconds: 10 })]);
   const confidants = alice.view().stash.confidants;
   await Promise.all([alice.stop(), clock.pass({ minutes: 1 })]);
 

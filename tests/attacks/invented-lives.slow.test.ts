@@ -148,7 +148,7 @@ test("free keys that have used up the votes of the residents cannot dictate the 
   for (let count = 0; count <= votesPerMinuteOfGroup; count++)
     keys[count % keys.length]?.propose({ ...unknownStart, totalUptimeS: BigInt(count) });
   await clock.pass({ ms: 200 });
-  expect(alice.checkpoints.ask().ok).toBe(true);
+  expect((await alice.proposeCheckpoint()).ok).toBe(true);
   await clock.pass({ ms: 200 });
   const asked = network.broker.traffic.findLast(({ topic }) => topic.endsWith("/propose"));
   for (const key of keys.slice(0, 5)) key.voteFor(proposalIn(fromUtf8(asked!.payload)), 5n);

@@ -107,7 +107,7 @@ async function restartsDespite(attackerCount: number, haveLeft: boolean) {
     },
   });
   await clock.pass({ seconds: 1 });
-  expect(alice?.checkpoints.ask().ok).toBe(true);
+  expect((await alice?.proposeCheckpoint())?.ok).toBe(true);
   await clock.pass({ minutes: 2 });
   expect(votes).toBeGreaterThan(0);
   return alice && chainOf(alice.runtime, "alice").map(({ figures }) => figures.restarts);

@@ -1,10 +1,12 @@
 /** Anybody can claim the id of another nara. That nara must still get its note (docs/explanation/stash.md). */
+
 import { expect, test } from "vitest";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { createNara, type Nara } from "../../src/nara/nara.ts";
 import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
+import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { seedOf } from "../support/network.ts";
 import { noteAtResidents, oldNote } from "../support/note-at-residents.ts";
@@ -44,14 +46,14 @@ test("a visitor whose id was claimed after a restart of the server can save a no
   const second = openPage();
   await clock.pass({ seconds: 120 });
   for (const resident of residents) expect(ownerOfId(resident, alice)).toBe("mallory");
-  void second.stash.write("milk");
+  void second.writeNote("milk");
   // Alice may ask mallory, too. She refuses its answers, and waits 30 s for another one.
   await clock.pass({ seconds: 40 });
   expect(second.view().stash.confidants).toHaveLength(3);
   await stop(second);
   const third = openPage();
   await clock.pass({ seconds: 60 });
-  expect(third.stash.note()?.text).toBe("milk");
+  expect((await unwrap(third.readNote())).note?.text).toBe("milk");
 });
 
 test("a trusted key that takes the id of an owner cannot replace its note", async () => {
@@ -63,12 +65,12 @@ test("a trusted key that takes the id of an owner cannot replace its note", asyn
   for (const { runtime } of residents) runtime.trust.setRecommended([mallory.runtime.me]);
   await clock.pass({ seconds: 400 });
   for (const resident of residents) expect(ownerOfId(resident, alice)).toBe("mallory");
-  void mallory.stash.write("junk");
+  void mallory.writeNote("junk");
   await clock.pass({ seconds: 10 });
   expect(mallory.view().stash.confidants).toHaveLength(3);
   const again = openPage();
   await clock.pass({ seconds: 60 });
-  expect(again.stash.note()?.text).toBe(oldNote);
+  expect((await unwrap(again.readNote())).note?.text).toBe(oldNote);
 });
 
 test("a nara without guides gets and stores its note with confidants whose ids were claimed", async () => {
@@ -86,8 +88,8 @@ test("a nara without guides gets and stores its note with confidants whose ids w
   await clock.pass({ seconds: 120 });
   for (const resident of residents)
     expect(ownerOfId(again, resident)).toBe(`false-${resident.name}`);
-  expect(again.stash.note()?.text).toBe(oldNote);
-  void again.stash.write("milk");
+  expect((await unwrap(again.readNote())).note?.text).toBe(oldNote);
+  void again.writeNote("milk");
   await clock.pass({ seconds: 10 });
   expect(again.view().stash.confidants).toHaveLength(3);
 });

@@ -26,7 +26,7 @@ export interface VotingNara {
   /** Takes an event from a sync answer of bob. */
   takeFromSync(event: SyncEvent): Promise<void>;
   learnKeyOf(somebody: SigningNara): void;
-  requestCheckpoint(): Outcome<void>;
+  requestCheckpoint(): Promise<Outcome<void>>;
   /** Number of accepted votes in the current ballot. */
   countedVotes(): number;
   chain(name: string): readonly CheckpointView[];
@@ -75,7 +75,7 @@ export async function createVotingNara(
       await runtime.intake.take([event], { path: "sync", from: "bob" });
     },
     learnKeyOf,
-    requestCheckpoint: checkpoints.ask,
+    requestCheckpoint: async () => checkpoints.commands.proposeCheckpoint.run(),
     countedVotes: () => checkpoints.views.checkpoints().ballot?.votes.length ?? 0,
     chain: (name) => chainOf(runtime, name),
     checkpoints: () => chainOf(runtime, alice.name),
@@ -94,7 +94,7 @@ export async function openVote(
   known: readonly SigningNara[],
 ): Promise<{ readonly nara: VotingNara; readonly proposal: Proposal }> {
   const nara = await createVotingNara(known);
-  const asked = nara.requestCheckpoint();
+  const asked = await nara.requestCheckpoint();
   if (!asked.ok) throw new Error(asked.refusal);
   return { nara, proposal: proposalIn(nara.published("propose")[0] ?? "") };
 }

@@ -71,7 +71,7 @@ const votersOf = (checkpoint: CheckpointView | undefined): readonly string[] =>
 test("eight naras create a checkpoint about one of them, with at least five verified voters", async () => {
   const { network, alice, all } = await joinEight();
   await addObservationsOfAlice({ network, alice, all });
-  expect(alice.checkpoints.ask()).toEqual({ ok: true, value: undefined });
+  expect(await alice.proposeCheckpoint()).toEqual({ ok: true, value: undefined });
   await network.clock.pass({ minutes: 1 });
   for (const nara of all) {
     expect(chain(nara)).toHaveLength(1);
@@ -100,7 +100,7 @@ test("a newcomer accepts a checkpoint that arrived before the newspapers of its 
   const newcomer = network.join("ivan");
   await network.clock.pass({ seconds: 2 });
   const { keyring } = newcomer.runtime;
-  alice.checkpoints.ask();
+  await alice.proposeCheckpoint();
   await network.clock.pass({ seconds: 10 });
   const [checkpoint] = chain(alice);
   const voterNames = votersOf(checkpoint);
@@ -112,10 +112,10 @@ test("a newcomer accepts a checkpoint that arrived before the newspapers of its 
 
 test("the next checkpoint has the id of the previous one", async () => {
   const { network, alice, all } = await joinEight();
-  alice.checkpoints.ask();
+  await alice.proposeCheckpoint();
   await network.clock.pass({ minutes: 11 });
   const [first] = chain(alice);
-  expect(alice.checkpoints.ask().ok).toBe(true);
+  expect((await alice.proposeCheckpoint()).ok).toBe(true);
   await network.clock.pass({ minutes: 1 });
   const [second, before] = chain(alice);
   expect(before).toEqual(first);
@@ -134,7 +134,7 @@ test("naras whose clocks differ agree in a second round", async () => {
     await addObservation(only, by, { type: "first-seen", start_time });
   }
   await network.clock.pass({ seconds: 5 });
-  alice.checkpoints.ask();
+  await alice.proposeCheckpoint();
   await network.clock.pass({ minutes: 2 });
   expect(alice.view().checkpoints.ballot).toMatchObject({ round: 2, outcome: { is: "agreed" } });
   const [checkpoint] = chain(alice);
@@ -147,13 +147,13 @@ test("naras whose clocks differ agree in a second round", async () => {
 test("one liar among eight changes the result only within the tolerance", async () => {
   const honest = await joinEight();
   await addObservationsOfAlice(honest);
-  honest.alice.checkpoints.ask();
+  await honest.alice.proposeCheckpoint();
   await honest.network.clock.pass({ minutes: 2 });
   const truth = chain(honest.alice)[0]?.figures;
 
   const withLiar = await joinEight(joinAsLiar("mallory"));
   await addObservationsOfAlice(withLiar);
-  withLiar.alice.checkpoints.ask();
+  await withLiar.alice.proposeCheckpoint();
   await withLiar.network.clock.pass({ minutes: 2 });
   const [checkpoint] = chain(withLiar.alice);
   expect(withLiar.network.published("nara/checkpoint/vote", "mallory").length).toBeGreaterThan(0);
@@ -166,7 +166,7 @@ test("one liar among eight changes the result only within the tolerance", async 
 
 test("if the plaza is lost during a vote there is no checkpoint, and a later vote succeeds", async () => {
   const { network, alice, all } = await joinEight();
-  alice.checkpoints.ask();
+  await alice.proposeCheckpoint();
   await network.clock.advance(500);
   network.broker.down();
   await network.clock.pass({ seconds: 20 });
@@ -177,13 +177,13 @@ test("if the plaza is lost during a vote there is no checkpoint, and a later vot
     is: "failed",
     why: "the plaza connection dropped during the vote",
   });
-  const asked = alice.checkpoints.ask();
+  const asked = await alice.proposeCheckpoint();
   expect(asked).toEqual({
     ok: false,
     refusal: "Your nara was offline recently. Try again in a few minutes.",
   });
   await network.clock.pass({ minutes: 10 });
-  expect(alice.checkpoints.ask().ok).toBe(true);
+  expect((await alice.proposeCheckpoint()).ok).toBe(true);
   await network.clock.pass({ minutes: 2 });
   for (const nara of all) expect(chain(nara)).toHaveLength(1);
 });
@@ -191,7 +191,7 @@ test("if the plaza is lost during a vote there is no checkpoint, and a later vot
 test("a vote with too few voters fails and reports their number", async () => {
   const { network, alice, all } = await joinEight();
   for (const nara of all.slice(5)) nara.runtime.setPlazaEnabled(false);
-  expect(alice.checkpoints.ask().ok).toBe(true);
+  expect((await alice.proposeCheckpoint()).ok).toBe(true);
   await network.clock.pass({ minutes: 5 });
   expect(alice.view().checkpoints.ballot?.outcome).toEqual({
     is: "failed",
@@ -201,7 +201,7 @@ test("a vote with too few voters fails and reports their number", async () => {
 
 test("a nara that is disconnected during its vote does not use the earlier votes", async () => {
   const { network, alice, all } = await joinEight();
-  expect(alice.checkpoints.ask().ok).toBe(true);
+  expect((await alice.proposeCheckpoint()).ok).toBe(true);
   while (alice.view().checkpoints.ballot?.votes.length === 0) await network.clock.advance(10);
   network.broker.cut("alice");
   await network.clock.pass({ minutes: 3 });
@@ -213,12 +213,12 @@ test("a proposal needs six online neighbours and two minutes of listening", asyn
   const alice = network.join("alice");
   for (const name of others.slice(0, 5)) network.join(name);
   await network.clock.pass({ minutes: 1 });
-  expect(alice.checkpoints.ask()).toEqual({
+  expect(await alice.proposeCheckpoint()).toEqual({
     ok: false,
     refusal: "Your nara has only just started. Try again in a few minutes.",
   });
   await network.clock.pass({ minutes: 5 });
-  expect(alice.checkpoints.ask()).toEqual({
+  expect(await alice.proposeCheckpoint()).toEqual({
     ok: false,
     refusal: "A vote needs 6 neighbours online (currently 5). Try again later.",
   });
@@ -227,13 +227,13 @@ test("a proposal needs six online neighbours and two minutes of listening", asyn
 
 test("a nara has one vote at a time, and none while its last checkpoint is recent", async () => {
   const { network, alice } = await joinEight();
-  expect(alice.checkpoints.ask().ok).toBe(true);
-  expect(alice.checkpoints.ask()).toEqual({
+  expect((await alice.proposeCheckpoint()).ok).toBe(true);
+  expect(await alice.proposeCheckpoint()).toEqual({
     ok: false,
     refusal: "A vote is already in progress. Wait for the result.",
   });
   await network.clock.pass({ minutes: 1 });
-  expect(alice.checkpoints.ask()).toEqual({
+  expect(await alice.proposeCheckpoint()).toEqual({
     ok: false,
     refusal: "Your nara already has a recent checkpoint. Try again in ten minutes.",
   });
@@ -284,7 +284,7 @@ test("a visitor that asks again and again has a checkpoint with its true start t
   const visitor = join("visitor", { meshIp: "10.0.0.99" });
   const { lastStartAtMs: startedAtMs } = visitor.view().me;
   for (let asked = 0; asked < 60; asked++) {
-    visitor.checkpoints.ask();
+    await visitor.proposeCheckpoint();
     await clock.pass({ seconds: 10 });
   }
   const [checkpoint, ...others] = chainOf(visitor.runtime, "visitor");
@@ -299,7 +299,7 @@ test("a newcomer without a mesh gets a checkpoint after its first minutes", asyn
   const { network } = await joinEight();
   const ivan = network.join("ivan");
   await network.clock.pass({ seconds: 140 });
-  expect(ivan.checkpoints.ask().ok).toBe(true);
+  expect((await ivan.proposeCheckpoint()).ok).toBe(true);
   await network.clock.pass({ minutes: 2 });
   expect(ivan.view().checkpoints.ballot?.outcome?.is).toBe("agreed");
 });

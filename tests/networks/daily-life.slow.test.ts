@@ -1,14 +1,15 @@
 /** What residents do while visitors are online (docs/explanation/residents.md). */
+
 import { expect, test } from "vitest";
 import * as englishLines from "../../src/locales/en/resident-lines.ts";
 import * as spanishLines from "../../src/locales/es/resident-lines.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
-import { accept } from "../../src/nara/base/outcome.ts";
 import { topicsByCharacter } from "../../src/nara/events/social.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { characters, type Personality } from "../../src/nara/identity/looks.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
+import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { askWithJokes } from "../../src/ui/features/under-the-hood/event-list-state.ts";
 import { openLivelyVillage } from "../support/lively-village.ts";
 import { seedOf } from "../support/network.ts";
@@ -125,7 +126,7 @@ test("the page knows how a tease arrived that the personality of its nara ignore
   void residents[0]?.tease(visitor.name, "soup");
   await clock.advance(1000);
   const tease = visitor.runtime.ignoredTeases.all().at(-1);
-  expect(visitor.recall.details.event(tease?.id ?? "")?.arrival).toMatchObject({
+  expect((await unwrap(visitor.explainEvent(tease?.id ?? "")))?.arrival).toMatchObject({
     path: "direct",
   });
 });
@@ -153,9 +154,7 @@ test("a teased visitor finds the tease in its memories by the words of the joke"
   void residents[0]?.tease(visitor.name, "soup");
   await clock.advance(1000);
   for (const { jokes: about } of [englishLines, spanishLines]) {
-    const ask = askWithJokes({ about, plain: [] }, async (query) =>
-      accept(visitor.recall.details.page(query)),
-    );
+    const ask = askWithJokes({ about, plain: [] }, async (query) => visitor.recallEvents(query));
     const words = about.soup.slice(-20);
     expect(await ask({ kinds: [], name: "", words, cursor: "", limit: 10 })).toMatchObject({
       value: { entries: [{ action: "tease", target: visitor.name }] },

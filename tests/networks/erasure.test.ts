@@ -66,7 +66,7 @@ test("after a lively use and erasure, neither the store nor the residents know t
   await post.done(erased.tease("bob"));
   await post.done(bob.wave(alice.name));
   await post.done(erased.sendPostcard("Greetings"));
-  expect(residents[0]!.checkpoints.ask().ok).toBe(true);
+  expect((await residents[0]!.proposeCheckpoint()).ok).toBe(true);
   await clock.pass({ minutes: 2 });
   await embedded.find(alice.name);
   await post.close(bob);

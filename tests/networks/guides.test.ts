@@ -26,7 +26,7 @@ async function createOldCheckpoint(): Promise<{
   const alice = join("alice");
   const voters = ["dave", "erin", "frank", "grace", "heidi", "ivan"].map(join);
   await network.clock.pass({ minutes: 10 });
-  expect(alice.checkpoints.ask().ok).toBe(true);
+  expect((await alice.proposeCheckpoint()).ok).toBe(true);
   await network.clock.pass({ minutes: 2 });
   expect(checkpointsOf(alice, "alice")).toHaveLength(1);
   const staying = [alice, join("bob"), join("carol")];

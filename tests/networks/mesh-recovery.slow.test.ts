@@ -95,7 +95,7 @@ test("a checkpoint about a nara whose id is unknown is requested again later", a
   const alice = network.join("alice");
   for (let at = 1; at < 13; at++) join(`voter-${at}`, at);
   await network.clock.pass({ minutes: 8 });
-  expect(alice.checkpoints.ask()).toMatchObject({ ok: true });
+  expect(await alice.proposeCheckpoint()).toMatchObject({ ok: true });
   await network.clock.pass({ minutes: 4 });
   expect(chainOf(alice.runtime, "alice")).toHaveLength(1);
 

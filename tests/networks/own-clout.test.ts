@@ -1,10 +1,12 @@
 /** The clout that a person sees changes only when something has happened. */
+
 import * as v from "valibot";
 import { expect, test } from "vitest";
 import { openManners } from "../../src/nara/identity/manners.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { ownCloutView } from "../../src/nara/services/own-clout/own-clout-view.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import type { OwnCloutView } from "../../src/nara/view/view.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 
@@ -71,7 +73,7 @@ test("after a reload, the last value is shown until the nara has it again, and a
   await network.clock.pass({ minutes: 10 });
   expect(numbersOf(shown)).toEqual([last.points, current.points]);
 
-  const ladder = ana.recall.details.clout();
+  const ladder = unwrap(ana.describeClout());
   await network.clock.pass({ seconds: 2 });
   const { points, place, naras } = ana.view().clout!;
   expect((await ladder).steps).toHaveLength(naras);

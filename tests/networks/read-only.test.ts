@@ -124,8 +124,8 @@ test("a read-only nara sends nothing for its owner, and says why (reference)", a
   expect(await ana.tease("bob")).toEqual(refused);
   expect(await ana.play("bob", "rock")).toEqual(refused);
   expect(await ana.sendPostcard("hello")).toEqual(refused);
-  expect(await ana.stash.write("hello")).toEqual(refused);
-  expect(ana.checkpoints.ask()).toEqual(refused);
+  expect(await ana.writeNote("hello")).toEqual(refused);
+  expect(await ana.proposeCheckpoint()).toEqual(refused);
 });
 
 test("a read-only nara answers requests, and a zine with its own zine (ours)", async () => {

@@ -100,7 +100,7 @@ describe.for([
     for (const name of ["erin", "finn", "gil"]) open(name);
     const dave = open("dave");
     await clock.pass({ minutes: 11 });
-    expect(dave.nara.checkpoints.ask().ok).toBe(true);
+    expect((await dave.nara.proposeCheckpoint()).ok).toBe(true);
     await clock.pass({ minutes: 6 });
     expect(reportsAbout("dave", received()).checkpoint).toBeDefined();
     expectAgreement("dave");

@@ -1,6 +1,7 @@
 /**
  * Automatic and manual teases, trends and manners (docs/reference/protocol/presence-and-life.md §7).
  */
+
 import { expect, test } from "vitest";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
@@ -18,6 +19,7 @@ import { encodeStatus, zeroStatus } from "../../src/nara/neighbours/status.ts";
 import { encodeNewspaper } from "../../src/nara/services/presence/newspaper.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { createNetwork, onlineStates, realCrypto, seedOf } from "../support/network.ts";
 
 const teasesIn = (nara: Nara) =>
@@ -351,7 +353,7 @@ test("a wave arrives with everybody, and changes nobody's clout", async () => {
   expect(await waitFor(clock, ana.wave("bob"))).toMatchObject({ ok: true });
   const line = bob.view().timeline.find(({ text }) => text === "ana waves at bob");
   expect(line).toMatchObject({ icon: "👋", about: "ana", signed: true });
-  const { steps } = await bob.recall.details.clout();
+  const { steps } = await unwrap(bob.describeClout());
   expect(steps.find(({ name }) => name === "ana")?.points ?? 0).toBe(0);
   await waitFor(clock, ana.wave("bob"));
   expect(await waitFor(clock, ana.wave("bob"))).toEqual({
@@ -375,13 +377,15 @@ test("a page learns the true opinions of its guides, and asks nobody else", asyn
   // The page knows nothing of this event, so it could not guess it.
   const timeout = { type: "observation", actor: "ana", target: "page", reason: "journey-timeout" };
   addEvent(ana.runtime.ledger, newSyncEvent("social", clock.nowNs(), timeout));
-  const details = page.recall.details;
-  const { opinionsOfMe } = await waitFor(clock, details.clout());
+  const { opinionsOfMe } = await waitFor(clock, unwrap(page.describeClout()));
   const points = ana.runtime.projections.clout.scoreOf("page", secondsOf(clock.nowNs()));
   expect(points).not.toBe(0);
   expect(opinionsOfMe.filter(({ isGuess }) => !isGuess)).toMatchObject([{ name: "ana" }]);
   expect(opinionsOfMe.find(({ name }) => name === "ana")?.points).toBeCloseTo(points, 3);
-  expect((await waitFor(clock, details.acquaintance("ana"))).opinionOfMe).toBeCloseTo(points, 3);
+  expect((await waitFor(clock, unwrap(page.describeAcquaintance("ana")))).opinionOfMe).toBeCloseTo(
+    points,
+    3,
+  );
   // The opinions of a page are private.
   expect(
     await waitFor(clock, ana.runtime.mesh.client.askGuide("page", "/clout", cloutAnswer)),

@@ -1,9 +1,11 @@
 /** The copy of the note on the device (docs/explanation/stash.md). */
+
 import { expect, test } from "vitest";
 import type { DeviceStore } from "../../src/nara/base/ports.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { createNetwork } from "../support/network.ts";
 
 const friends = ["bob", "carol", "dave"];
@@ -21,7 +23,7 @@ async function saveOnLaptop() {
   const stop = (...naras: readonly Nara[]) =>
     Promise.all([...naras.map((nara) => nara.stop()), clock.pass({ minutes: 1 })]);
   const save = async (nara: Nara, text: string) =>
-    (await Promise.all([nara.stash.write(text), clock.pass({ seconds: 15 })]))[0];
+    (await Promise.all([nara.writeNote(text), clock.pass({ seconds: 15 })]))[0];
   const laptop = createMemoryDevice();
   const confidants = startFriends();
   const alice = await open(laptop, 30);
@@ -29,7 +31,10 @@ async function saveOnLaptop() {
   return { clock, join, startFriends, open, stop, save, laptop, confidants, alice };
 }
 
-const textsOf = ({ stash }: Nara) => [stash.note()?.text, stash.earlier()?.text];
+const textsOf = async (nara: Nara) => {
+  const { note, earlier } = await unwrap(nara.readNote());
+  return [note?.text, earlier?.text];
+};
 
 test("the note survives if all confidants restart while its owner is away, and they get it again", async () => {
   const { alice, confidants, laptop, open, stop, startFriends } = await saveOnLaptop();
@@ -39,7 +44,7 @@ test("the note survives if all confidants restart while its owner is away, and t
   const again = await open(laptop, 15);
   expect(again.view().stash.confidants).toEqual(friends);
   await stop(again);
-  expect(textsOf(await open(undefined, 15))).toEqual(["water the fern", undefined]);
+  expect(await textsOf(await open(undefined, 15))).toEqual(["water the fern", undefined]);
 });
 
 test("without any neighbour, a note is saved and is there at the next start", async () => {
@@ -47,14 +52,14 @@ test("without any neighbour, a note is saved and is there at the next start", as
   await stop(...confidants);
   expect(await save(alice, "feed the cat")).toMatchObject({ ok: true });
   await stop(alice);
-  expect(textsOf(await open(laptop, 0.1))).toEqual(["feed the cat", undefined]);
+  expect(await textsOf(await open(laptop, 0.1))).toEqual(["feed the cat", undefined]);
 });
 
 test("another nara on the same device does not get the note", async () => {
   const { laptop, join, clock } = await saveOnLaptop();
   const other = join("erin", { deviceStore: laptop });
   await clock.pass({ seconds: 1 });
-  expect(other.stash.note()).toBeUndefined();
+  expect((await unwrap(other.readNote())).note).toBeUndefined();
 });
 
 test("an old copy on the device gives way to what another device has saved since", async () => {
@@ -63,7 +68,7 @@ test("an old copy on the device gives way to what another device has saved since
   const phone = await open(createMemoryDevice(), 15);
   await save(phone, "feed the cat");
   await stop(phone);
-  expect(textsOf(await open(laptop, 15))).toEqual(["feed the cat", undefined]);
+  expect(await textsOf(await open(laptop, 15))).toEqual(["feed the cat", undefined]);
 });
 
 test("if two devices have changed the note, both texts stay until the person saves again", async () => {
@@ -78,9 +83,9 @@ test("if two devices have changed the note, both texts stay until the person sav
   await stop(phone);
   await stop(await open(laptop, 15));
   const again = await open(laptop, 0.1);
-  expect(textsOf(again)).toEqual(["bread", "milk"]);
+  expect(await textsOf(again)).toEqual(["bread", "milk"]);
   await save(again, "bread and milk");
-  expect(textsOf(again)).toEqual(["bread and milk", undefined]);
+  expect(await textsOf(again)).toEqual(["bread and milk", undefined]);
 });
 
 test("a save before the device has answered does not destroy the stored note", async () => {
@@ -91,7 +96,7 @@ test("a save before the device has answered does not destroy the stored note", a
   const hurried = await open({ ...laptop, list }, 1);
   await save(hurried, "milk");
   await stop(hurried);
-  expect(textsOf(await open(laptop, 0.1))).toEqual(["milk", "water the fern"]);
+  expect(await textsOf(await open(laptop, 0.1))).toEqual(["milk", "water the fern"]);
 });
 
 test("if the device fails, confidants still return the note, but a save is an error", async () => {
@@ -99,7 +104,7 @@ test("if the device fails, confidants still return the note, but a save is an er
   await stop(alice);
   const fail = () => Promise.reject(new Error("no disk"));
   const again = await open({ list: fail, write: fail }, 15);
-  expect(again.stash.note()?.text).toBe("water the fern");
+  expect((await unwrap(again.readNote())).note?.text).toBe("water the fern");
   expect(await save(again, "milk")).toMatchObject({ ok: false });
 });
 
@@ -109,5 +114,5 @@ test("a damaged copy on the device is replaced by that of the confidants", async
   const damaged = createMemoryDevice();
   await damaged.write([[`note of ${alice.runtime.me.id}`, "not a note"]]);
   await stop(await open(damaged, 15), ...confidants);
-  expect(textsOf(await open(damaged, 0.1))).toEqual(["water the fern", undefined]);
+  expect(await textsOf(await open(damaged, 0.1))).toEqual(["water the fern", undefined]);
 });

@@ -1,5 +1,7 @@
 /** The note survives reloads, and connections that fail unnoticed (docs/explanation/stash.md). */
+
 import { expect, test } from "vitest";
+import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { aliceIp, noteAtResidents, oldNote } from "../support/note-at-residents.ts";
 
 test("the search for the note goes on until somebody answers", async () => {
@@ -12,7 +14,7 @@ test("the search for the note goes on until somebody answers", async () => {
   expect(again.view().stash.isSearching).toBe(true);
   mesh.restore(aliceIp);
   await clock.pass({ seconds: 240 });
-  expect(again.stash.note()?.text).toBe(oldNote);
+  expect((await unwrap(again.readNote())).note?.text).toBe(oldNote);
 });
 
 test("a save before the old note is back does not destroy it", async () => {
@@ -22,10 +24,11 @@ test("a save before the old note is back does not destroy it", async () => {
   const shortVisit = openPage();
   await clock.pass({ seconds: 15 });
   await stop(shortVisit);
-  const { stash } = openPage();
+  const last = openPage();
   await clock.pass({ seconds: 7 });
-  expect(stash.note()).toBeUndefined();
-  void stash.write("milk");
+  expect((await unwrap(last.readNote())).note).toBeUndefined();
+  void last.writeNote("milk");
   await clock.pass({ seconds: 200 });
-  expect([stash.note()?.text, stash.earlier()?.text]).toEqual(["milk", oldNote]);
+  const { note, earlier } = await unwrap(last.readNote());
+  expect([note?.text, earlier?.text]).toEqual(["milk", oldNote]);
 });

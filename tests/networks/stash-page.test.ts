@@ -2,6 +2,7 @@
  * The reference documents its stash as the example of a service. There is one test here for each
  * statement of that page, in the same order and under the same headings.
  */
+
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
@@ -20,6 +21,7 @@ import { notePlaintext, readNote } from "../../src/nara/services/stash/note.ts";
 import { stashService } from "../../src/nara/services/stash/stash.ts";
 import { createMockRuntime, type MockPeer } from "../../src/nara/testing/mock-runtime.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
+import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
 const crypto = createNobleCrypto();
@@ -65,7 +67,7 @@ describe("1. Purpose", () => {
       network.join(name, { meshIp: `100.64.0.${at + 1}` }),
     );
     await network.clock.advance(30_000);
-    const writing = alice?.stash.write("mine");
+    const writing = alice?.writeNote("mine");
     await network.clock.advance(5000);
     expect((await writing)?.ok).toBe(true);
     for (const friend of friends) {
@@ -96,14 +98,14 @@ describe("2. Conceptual model", () => {
     const alice = join("alice", 1);
     for (const [at, name] of ["bob", "carol", "dave"].entries()) join(name, at + 2);
     await network.clock.advance(30_000);
-    void alice.stash.write("mine");
+    void alice.writeNote("mine");
     await network.clock.advance(5000);
     void alice.stop();
     await network.clock.advance(5000);
     const before = network.mesh.traffic.length;
     const again = join("alice", 1);
     await network.clock.advance(20_000);
-    expect(again.stash.note()?.text).toBe("mine");
+    expect((await unwrap(again.readNote())).note?.text).toBe("mine");
     expect(network.published("nara/plaza/stash_refresh", "alice")).not.toEqual([]);
     const kinds = network.mesh.traffic
       .slice(before)

@@ -1,10 +1,12 @@
 /** Notes that naras keep for each other. */
+
 import { assert, expect, test } from "vitest";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { memoryProfile } from "../../src/nara/identity/host.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { refreshTopic, stashRequest } from "../../src/nara/services/stash/messages.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import type { StashView } from "../../src/nara/view/view.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 
@@ -29,7 +31,7 @@ async function startNaras(...who: readonly string[]) {
 }
 
 async function writeNote(network: Network, nara: Nara, text: string) {
-  const writing = nara.stash.write(text);
+  const writing = nara.writeNote(text);
   await network.clock.advance(40_000);
   return writing;
 }
@@ -69,7 +71,7 @@ test("a nara that lost everything but its soul gets its note back", async () => 
   const again = join("alice");
   expect(again.view().stash).toMatchObject({ isSearching: true, savedAtMs: 0 });
   await network.clock.advance(30_000);
-  expect(again.stash.note()?.text).toBe("water the fern");
+  expect((await unwrap(again.readNote())).note?.text).toBe("water the fern");
   expect(again.view().stash.isSearching).toBe(false);
   expect(confidantsOf(again)).toEqual(friends);
   expect(network.errors).toEqual([]);
@@ -105,7 +107,7 @@ test("the latest note comes back, even if former confidants keep an older one", 
 
   const again = join("alice");
   await network.clock.advance(120_000);
-  expect(again.stash.note()?.text).toBe("second");
+  expect((await unwrap(again.readNote())).note?.text).toBe("second");
   expect(confidantsOf(again)).toEqual(friends);
 });
 
@@ -171,7 +173,7 @@ test("a note survives if all its first confidants leave one after another", asyn
   await stopNara(network, of("alice"));
   const again = join("alice");
   await network.clock.advance(60_000);
-  expect(again.stash.note()?.text).toBe("pass it on");
+  expect((await unwrap(again.readNote())).note?.text).toBe("pass it on");
 });
 
 test("a confidant that can no longer be called is replaced within an hour", async () => {
@@ -200,7 +202,7 @@ test("a nara of the same name with another soul gets nothing", async () => {
   await stopNara(network, of("alice"));
   const other = join("alice", "somebody else");
   await network.clock.advance(150_000);
-  expect(other.stash.note()).toBeUndefined();
+  expect((await unwrap(other.readNote())).note).toBeUndefined();
   // Nobody answers a name that has another key.
   expect(other.view().stash.isSearching).toBe(true);
 });
@@ -210,23 +212,23 @@ test("a note that was written before the old one came back stays, and the old on
   await writeNote(network, of("alice"), "old");
   await stopNara(network, of("alice"));
   const again = join("alice");
-  void again.stash.write("new");
+  void again.writeNote("new");
   await network.clock.advance(60_000);
-  expect(again.stash.note()?.text).toBe("new");
-  expect(again.stash.earlier()?.text).toBe("old");
+  expect((await unwrap(again.readNote())).note?.text).toBe("new");
+  expect((await unwrap(again.readNote())).earlier?.text).toBe("old");
   expect(again.view().stash.hasEarlier).toBe(true);
   expect(confidantsOf(again)).toEqual(friends);
 });
 
 test("a nara that stops before three confidants have its note sends it while stopping", async () => {
   const { network, of, join } = await startNaras("alice", ...friends);
-  void of("alice").stash.write("in a hurry");
+  void of("alice").writeNote("in a hurry");
   const stopping = of("alice").stop();
   await network.clock.advance(5000);
   await stopping;
   const again = join("alice");
   await network.clock.advance(60_000);
-  expect(again.stash.note()?.text).toBe("in a hurry");
+  expect((await unwrap(again.readNote())).note?.text).toBe("in a hurry");
 });
 
 test("kept notes appear in newspapers and increase the clout of confidants", async () => {
@@ -265,7 +267,7 @@ test("a nara holds as many owners as its memory mode allows", async () => {
     network.join(`owner-${at}`, { meshIp: `100.64.2.${at + 1}`, memory: memoryProfile("medium") }),
   );
   await network.clock.advance(30_000);
-  for (const owner of owners) void owner.stash.write(`of ${owner.name}`);
+  for (const owner of owners) void owner.writeNote(`of ${owner.name}`);
   await network.clock.advance(300_000);
   expect(countKeptBy(keeper)).toBeLessThanOrEqual(5);
   for (const owner of owners) expect(confidantsOf(owner)).toHaveLength(3);
@@ -335,7 +337,7 @@ test.for([15, 270])(
 test("a friend that could not be reached is asked again as soon as it has restarted", async () => {
   const { network, alice, unplug, stop, restart } = await startServerWithNote();
   unplug();
-  void alice.stash.write("feed the cat");
+  void alice.writeNote("feed the cat");
   await network.clock.pass({ seconds: 31 });
   await stop();
   const restarted = restart();
@@ -379,7 +381,7 @@ test("an old copy that comes back first does not overwrite the newer ones", asyn
   await network.clock.pass({ minutes: 2 });
   plugInOthers();
   await network.clock.pass({ minutes: 3 });
-  expect(alice.stash.note()?.text).toBe("second");
+  expect((await unwrap(alice.readNote())).note?.text).toBe("second");
   expect(confidantsOf(alice)).toEqual(friends);
 });
 
@@ -429,11 +431,11 @@ test("an owner that restarts twice in a row gets its note without asking, as Go 
   await stopNara(network, of("alice"));
   const second = openAlice();
   await network.clock.pass({ seconds: 20 });
-  expect(second.stash.note()?.text).toBe("water the fern");
+  expect((await unwrap(second.readNote())).note?.text).toBe("water the fern");
   await stopNara(network, second);
   const third = openAlice();
   await network.clock.pass({ seconds: 45 });
-  expect(third.stash.note()?.text).toBe("water the fern");
+  expect((await unwrap(third.readNote())).note?.text).toBe("water the fern");
 });
 
 test.for([7, 14])("among %i neighbours, a visit of 15 s replaces a lost copy", async (count) => {
@@ -458,7 +460,7 @@ test("a nara that stops with an old copy does not overwrite all newer ones", asy
   await network.clock.pass({ minutes: 2 });
   const again = join("alice");
   await network.clock.pass({ minutes: 3 });
-  expect(again.stash.note()?.text).toBe("second");
+  expect((await unwrap(again.readNote())).note?.text).toBe("second");
 });
 
 test("confidants that leave just after the owner's return are replaced at once", async () => {
@@ -504,13 +506,13 @@ test("a version that the person has replaced does not come back as an earlier no
   network.mesh.plugIn(addressOf("alice"));
   await network.clock.pass({ seconds: 30 });
   expect(confidantsOf(of("alice"))).toEqual(friends);
-  expect(of("alice").stash.earlier()).toBeUndefined();
+  expect((await unwrap(of("alice").readNote())).earlier).toBeUndefined();
 });
 
 test("a request that was lost before a reconnection causes no pause after it", async () => {
   const { network, of } = await startNaras("alice", ...friends);
   network.mesh.cut(addressOf("alice"));
-  void of("alice").stash.write("water the fern");
+  void of("alice").writeNote("water the fern");
   await network.clock.pass({ seconds: 1 });
   network.mesh.unplug(addressOf("alice"));
   network.mesh.restore(addressOf("alice"));

@@ -1,10 +1,12 @@
 /** What a page learns about strangers under each value of `--strangers`. */
+
 import { beforeAll, expect, test } from "vitest";
 import { accept } from "../../src/nara/base/outcome.ts";
 import { social } from "../../src/nara/events/social.ts";
 import { generateName } from "../../src/nara/identity/names.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { builtInService } from "../../src/nara/runtime/service.ts";
+import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { type NaraViewDelta, withDelta } from "../../src/nara/view/view-parts.ts";
 import type { StrangerPolicy } from "../../src/shared/server-contract.ts";
 import { filterDelta, filterResult, filterView } from "../../src/worker/host/stranger-filter.ts";
@@ -87,15 +89,20 @@ test("only the postcards of friends and residents are exempt from folding and hi
 
 test("no free text of a hidden stranger reaches a page", async () => {
   const { ana, firstView, deltas, during } = village;
-  const { details } = ana.recall;
-  const page = details.page({ kinds: [], name: "", words: "", cursor: "", limit: 500 });
+  const page = await unwrap(
+    ana.recallEvents({ kinds: [], name: "", words: "", cursor: "", limit: 500 }),
+  );
   const results: readonly (readonly [command: string, result: unknown])[] = [
     ["recallEvents", page],
-    ...page.entries.map(({ id }) => ["explainEvent", details.event(id)] as const),
-    ["explainBeliefs", details.beliefs("ana", 0)],
-    ["describeLife", details.life("ana")],
-    ["listDistances", details.distances()],
-    ["describeClout", await during(details.clout())],
+    ...(await Promise.all(
+      page.entries.map(
+        async ({ id }) => ["explainEvent", await unwrap(ana.explainEvent(id))] as const,
+      ),
+    )),
+    ["explainBeliefs", await unwrap(ana.explainBeliefs("ana", 0))],
+    ["describeLife", await unwrap(ana.describeLife("ana"))],
+    ["listDistances", await unwrap(ana.listDistances())],
+    ["describeClout", await during(unwrap(ana.describeClout()))],
   ];
   const sentToPage = (policy: StrangerPolicy): string => {
     const strangers = strangersOf(ana, policy);

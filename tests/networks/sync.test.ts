@@ -9,6 +9,7 @@ import { utf8 } from "../../src/nara/codec/utf8.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { messageRecordId, messages } from "../../src/nara/services/friends/conversations.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
+import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { limits } from "../../src/server/base/limits.ts";
 import { tables } from "../../src/server/store/store.ts";
 import { createInspectableStore } from "../support/inspectable-store.ts";
@@ -81,7 +82,7 @@ test("the soul alone restores everything, including a change made just before st
   const { phone, ben, openLaptop, close, done, write, lettersOf } = await startFriends();
   await write(ben, "one");
   await done(phone.markRead(friendOf(phone).key, "letters"));
-  await done(phone.stash.write("water the fern"));
+  await done(phone.writeNote("water the fern"));
   await phone.setPreferences({ nickname: "Ana" });
   await close(phone);
   await write(ben, "two");
@@ -91,7 +92,7 @@ test("the soul alone restores everything, including a change made just before st
     preferences: { nickname: "Ana" },
     friends: { unreadLetters: 1 },
   });
-  expect(laptop.stash.note()?.text).toBe("water the fern");
+  expect((await unwrap(laptop.readNote())).note?.text).toBe("water the fern");
 });
 
 test("a failed save is an error, and incoming mail waits until the device works again", async () => {
@@ -260,7 +261,7 @@ test("device data, waiting mail and an older backup of version 0.2 are taken ove
   await deviceStore.write(Object.entries(old.device));
 
   const ana = await open("ana", { deviceStore, device: "upgraded phone" });
-  expect(ana.stash.note()?.text).toBe("water the fern");
+  expect((await unwrap(ana.readNote())).note?.text).toBe("water the fern");
   await done(ana.importUserData(old.backup));
   expect(ana.view().friends).toMatchObject({
     all: [{ name: "ben", standing: "friend", unreadLetters: 1, game: { outcome: "lost" } }],

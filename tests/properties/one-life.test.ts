@@ -1,4 +1,5 @@
 /** The page, the explanation, the vote and the web API of a nara give the same figures for a life. */
+
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
@@ -6,6 +7,7 @@ import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createNaraWebApi } from "../../src/nara/nara-web-api.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork } from "../support/network.ts";
 
@@ -60,7 +62,7 @@ async function agreedFigures({
     ...{ online, restarts },
     ...{ firstSeenAtMs: startTimeS * 1000, lastRestartAtMs: lastRestartS * 1000 },
   });
-  const beliefs = alice.recall.details.beliefs("bob", 0);
+  const beliefs = await unwrap(alice.explainBeliefs("bob", 0));
   const explained = Object.fromEntries(beliefs.map((one) => [one.belief, one.online || one.value]));
   expect(explained, "explanation").toMatchObject({
     ...{ online, restarts, uptime: totalUptimeS },

@@ -1,7 +1,9 @@
 /** The handlers of the server API under virtual time: mail, sync, quotas and lifetimes. */
+
 import { expect, test, vi } from "vitest";
 import { accept, refuse } from "../../src/nara/base/outcome.ts";
 import { apiLimits } from "../../src/nara/base/server-api.ts";
+import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import type { UnseenMail } from "../../src/server/api/mail.ts";
 import { readWrappedSoul } from "../../src/server/api/sync.ts";
@@ -21,7 +23,6 @@ import {
   segmentIds,
   send,
   takeMail,
-  unwrap,
 } from "./support/api.ts";
 import { keyOf } from "./support/relay.ts";
 

@@ -6,6 +6,7 @@ import { createSystemClock } from "../../src/adapters/clock.ts";
 import { deriveClientCipher } from "../../src/adapters/mesh/tunnel-api.ts";
 import { accept, refuse } from "../../src/nara/base/outcome.ts";
 import { apiLimits } from "../../src/nara/base/server-api.ts";
+import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { createFolderStore } from "../../src/server/store/folder-store.ts";
 import { apiRequestHead, mailNotificationHead } from "../../src/tunnel/relay-requests.ts";
 import {
@@ -17,7 +18,6 @@ import {
   segmentIds,
   send,
   takeMail,
-  unwrap,
 } from "./support/api.ts";
 import { attacker, expectBoundedMemory, expectPage } from "./support/bystander.ts";
 import { foldersForFile } from "./support/fixtures.ts";

@@ -4,10 +4,11 @@ import { dirname } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { sha256Hex } from "../../src/nara/codec/sha256.ts";
 import { chauTopic, heyThereTopic } from "../../src/nara/events/presence.ts";
+import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { erasedReason } from "../../src/tunnel/handshake.ts";
 import { tablesWithTraces } from "../support/traces.ts";
 import { admin, adminError } from "./support/admin.ts";
-import { allowSenders, append, mailTo, send, takeMail, unwrap } from "./support/api.ts";
+import { allowSenders, append, mailTo, send, takeMail } from "./support/api.ts";
 import { eventually, filesIn, foldersForFile, residentsOf } from "./support/fixtures.ts";
 import { joinPlaza } from "./support/plaza-client.ts";
 import {

@@ -2,15 +2,8 @@
 import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { version } from "../../package.json";
-import {
-  allowSenders,
-  append,
-  mailTo,
-  readSegments,
-  send,
-  takeMail,
-  unwrap,
-} from "./support/api.ts";
+import { unwrap } from "../../src/nara/testing/unwrap.ts";
+import { allowSenders, append, mailTo, readSegments, send, takeMail } from "./support/api.ts";
 import { foldersForFile } from "./support/fixtures.ts";
 import { call, startRelay } from "./support/relay.ts";
 

@@ -26,7 +26,7 @@ export async function noteAtResidents(residentCount = 3) {
   await clock.pass({ seconds: 720 });
   const alice = openPage();
   await clock.pass({ seconds: 120 });
-  void alice.stash.write(oldNote);
+  void alice.writeNote(oldNote);
   await clock.pass({ seconds: 10 });
   return { ...network, crypto, residents, alice, stop, startResidents, openPage };
 }

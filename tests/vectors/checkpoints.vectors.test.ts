@@ -226,7 +226,7 @@ const isAnswered = (asked: Proposal): boolean =>
 
 async function checkVote({ wire, timesSent, counted }: CheckpointVoteVector): Promise<void> {
   const voter = await voterAtStart({ who: subject(), knows: knownPeople() });
-  expect(voter.checkpoints.ask().ok).toBe(true);
+  expect((await voter.checkpoints.commands.proposeCheckpoint.run()).ok).toBe(true);
   for (let time = 0; time < timesSent; time++) await voter.receive("nara/checkpoint/vote", wire);
   const said = voteIn(wire).message.payload;
   const isOurs =
@@ -299,7 +299,7 @@ async function checkSequence({
   expect(neighbours).toHaveLength(voters);
   const voter = await voterAtStart({ who: subject(), knows: neighbours });
   expect(voter.addCheckpoint(subject().name, first)).toBe(previous);
-  expect(voter.checkpoints.ask().ok).toBe(true);
+  expect((await voter.checkpoints.commands.proposeCheckpoint.run()).ok).toBe(true);
   for (const round of [1n, 2n]) {
     const ofRound = votes.filter(({ said }) => said.round === round);
     for (const [at, { wire }] of ofRound.entries()) {

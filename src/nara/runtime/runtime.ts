@@ -16,7 +16,6 @@ import type { Listening } from "../life/listening.ts";
 import type { Lives } from "../life/lives.ts";
 import { createMesh, type Mesh } from "../mesh/mesh.ts";
 import type { Projections } from "../projections/projections.ts";
-import type { IntakeSource } from "../trust/gate.ts";
 import type { IgnoredTeases, Intake } from "../trust/intake.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import type { Trust } from "../trust/trust.ts";
@@ -45,8 +44,6 @@ export interface Runtime {
   readonly projections: Projections;
   readonly mesh: Mesh;
   readonly intake: Intake;
-  /** How an event has arrived; undefined if that is forgotten, or if it is an event of this nara. */
-  arrivalOf(id: string): IntakeSource | undefined;
   readonly ignoredTeases: Pick<IgnoredTeases, "get" | "all">;
   /** The topic filters of all events and messages. */
   readonly plazaFilters: readonly string[];
@@ -202,6 +199,8 @@ export function createRuntime(parts: RuntimeParts): Runtime {
         return taken;
       },
       isSecondHand: intake.isSecondHand,
+      arrivalOf: intake.arrivalOf,
+      ignoredTeases: memory.ignoredTeases,
       refuseFalse: intake.refuseFalse,
       preview: receiver.preview,
       register(behaviour) {
@@ -228,7 +227,6 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     mesh,
     intake,
     userData,
-    arrivalOf: intake.arrivalOf,
     ignoredTeases: memory.ignoredTeases,
     plazaFilters: plazaFilters(),
     drops,

@@ -26,10 +26,15 @@ export interface ServiceCommand<Args extends readonly unknown[], Result> {
   readonly run: (...args: Args) => Outcome<Result> | Promise<Outcome<Result>>;
 }
 
+/** One schema for each parameter. */
+export type SchemasOf<Args> = NoInfer<{
+  readonly [At in keyof Args]-?: v.GenericSchema<unknown, Args[At]>;
+}>;
+
 /** Declares a command. The compiler checks that the schemas fit the parameters of `run`. */
 export const command = <Args extends readonly unknown[], Result>(
   declared: Omit<ServiceCommand<Args, Result>, "takes"> & {
-    readonly takes: NoInfer<{ readonly [At in keyof Args]-?: v.GenericSchema<unknown, Args[At]> }>;
+    readonly takes: SchemasOf<Args>;
   },
 ): ServiceCommand<Args, Result> => declared;
 

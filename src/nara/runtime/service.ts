@@ -12,6 +12,7 @@
  * Dependencies have no cycles. A service informs those that depend on it through listeners, such as
  * `presence.onNeighbourChange`.
  */
+
 import type { DropReason } from "../base/drops.ts";
 import type { Outcome } from "../base/outcome.ts";
 import type { Cancel, Clock, Crypto, KeyPair, Random } from "../base/ports.ts";
@@ -28,7 +29,7 @@ import type { Mesh } from "../mesh/mesh.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import type { Projections } from "../projections/projections.ts";
 import type { IntakeSource } from "../trust/gate.ts";
-import type { Intake } from "../trust/intake.ts";
+import type { IgnoredTeases, Intake } from "../trust/intake.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import type { Trust } from "../trust/trust.ts";
 import type { UserData } from "../user-data/user-data.ts";
@@ -195,6 +196,9 @@ export interface ServiceContext extends PublicContext, Surroundings {
   readonly take: Intake["take"];
   /** Whether the event was lately received from somebody else than its author. */
   isSecondHand(id: string): boolean;
+  /** How an event has arrived; undefined if that is forgotten, or if it is an event of this nara. */
+  arrivalOf(id: string): IntakeSource | undefined;
+  readonly ignoredTeases: Pick<IgnoredTeases, "get" | "all">;
   /**
    * Registers a rule for received events. If it returns a reason, this nara knows that the event is
    * false, and does not remember it.

@@ -3,14 +3,15 @@ import { msOf } from "../base/nanoseconds.ts";
 import { accept } from "../base/outcome.ts";
 import { alwaysEnglish } from "../base/texts.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
+import type { MemoryMode } from "../identity/host.ts";
 import { createLedger } from "../ledger/ledger.ts";
 import { createProjections } from "../projections/projections.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { createWatchedLives } from "../testing/watched-lives.ts";
 import { createIgnoredTeases } from "../trust/intake.ts";
-import { createDetails } from "./details.ts";
-import { createRecall, type RecallParts } from "./recall.ts";
+import { createDetails, type DetailsParts } from "./details.ts";
+import { memoryView } from "./recall.ts";
 import { type MemoryQuery, maxReasonsShown, type TimelineEntry } from "./view.ts";
 
 const s = 1_000_000_000n;
@@ -25,7 +26,7 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
   const { lives, passUntil } = createWatchedLives(msOf(clock.nowNs()), { ledger });
   const ignoredTeases = createIgnoredTeases("me");
   for (const event of events) addEvent(ledger, event);
-  const parts: RecallParts = {
+  const parts: DetailsParts = {
     texts: alwaysEnglish,
     ...{ myName: "ann", clock, ledger, lives, projections, ignoredTeases },
     neighbours: () => [],
@@ -46,7 +47,7 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
     lives,
     passUntil,
     ignoredTeases,
-    recall: { ...createRecall(parts), ...createDetails(parts) },
+    recall: { ...createDetails(parts), memory: (mode: MemoryMode) => memoryView(ledger, mode) },
   };
 }
 

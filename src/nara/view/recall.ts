@@ -1,38 +1,90 @@
 /**
- * Answers a page's questions about the memory of a nara: single events, and how much
- * it remembers and has forgotten.
+ * What a nara tells its owner about its memory: how much it holds, single events, and the reasons for its
+ * beliefs. The details are too large for the view, so they are commands.
  */
+
+import * as v from "valibot";
+import { accept } from "../base/outcome.ts";
+import { wholeNumber } from "../base/schemas.ts";
 import type { EventKindName } from "../events/sync-event.ts";
 import type { MemoryMode } from "../identity/host.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
-import { createDetails, type Details, type DetailsParts } from "./details.ts";
+import { builtInService } from "../runtime/service.ts";
+import { command, type SchemasOf, shortText } from "../runtime/service-api.ts";
+import { coordinatesService } from "../services/coordinates.ts";
+import { ownCloutService } from "../services/own-clout/own-clout.ts";
+import { createDetails } from "./details.ts";
 import type { MemoryOfKind, MemoryView } from "./view.ts";
 
-export interface Recall {
-  readonly details: Details;
-  memory(mode: MemoryMode): MemoryView;
-}
+const textList = (maxLength: number): v.GenericSchema<readonly string[]> =>
+  v.pipe(v.array(shortText), v.maxLength(maxLength));
 
-export type RecallParts = DetailsParts & { readonly ledger: Remembered };
+const querySchema = v.object({
+  kinds: textList(32),
+  name: shortText,
+  words: shortText,
+  jokeKeys: v.optional(textList(256)),
+  cursor: shortText,
+  limit: wholeNumber(1),
+});
+
+export const recallService = builtInService({
+  name: "recall",
+  needs: { coordinates: coordinatesService, ownClout: ownCloutService },
+  setup(nara, { coordinates, ownClout }) {
+    const details = createDetails({
+      ...nara,
+      clock: { ...nara.clock, after: nara.after },
+      myName: nara.me.name,
+      giver: nara.identity,
+      place: coordinates.place,
+      cloutOrder: ownClout.order,
+    });
+    return {
+      commands: {
+        /** Remembered events, page by page. */
+        recallEvents: query([querySchema], details.page),
+        /** Null if the nara does not remember the event. */
+        explainEvent: query([shortText], (id: string) => details.event(id) ?? null),
+        /** The beliefs about a nara, now (`agoMs` 0) or earlier, and the events behind them. */
+        explainBeliefs: query([shortText, wholeNumber(0)], details.beliefs),
+        /** The proven checkpoints about a nara, the latest first. */
+        listCheckpoints: query([shortText], details.checkpoints),
+        /** How far away the online neighbours are, the nearest first. */
+        listDistances: query([], details.distances),
+        /** What this nara and another one have done together. */
+        describeAcquaintance: query([shortText], details.acquaintance),
+        describeLife: query([shortText], details.life),
+        /** How popular all naras are, in the view of this one and of its neighbours. */
+        describeClout: query([], details.clout),
+      },
+    };
+  },
+});
+
+/** A command that only reads, and cannot be refused. */
+const query = <Args extends readonly unknown[], Result>(
+  takes: SchemasOf<Args>,
+  read: (...args: Args) => Result | Promise<Result>,
+) =>
+  command<Args, Result>({
+    takes,
+    sends: false,
+    run: async (...args) => accept(await read(...args)),
+  });
 
 type Remembered = Pick<
   Ledger,
   "capacity" | "count" | "countNaming" | "countsByKind" | "forgotten" | "vouchedCount"
 >;
 
-export function createRecall(parts: RecallParts): Recall {
-  const { ledger } = parts;
-  return {
-    details: createDetails(parts),
-    memory: (mode) => ({
-      mode,
-      capacity: ledger.capacity,
-      held: ledger.count(),
-      hearsay: ledger.vouchedCount(),
-      kinds: kindsIn(ledger),
-    }),
-  };
-}
+export const memoryView = (ledger: Remembered, mode: MemoryMode): MemoryView => ({
+  mode,
+  capacity: ledger.capacity,
+  held: ledger.count(),
+  hearsay: ledger.vouchedCount(),
+  kinds: kindsIn(ledger),
+});
 
 /** Whether a newer or better proven event says the same (see `LossReason`). */
 const isReplaced = (reason: string): boolean =>

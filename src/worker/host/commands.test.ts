@@ -3,7 +3,7 @@ import { accept, refuse } from "../../nara/base/outcome.ts";
 import { english } from "../../nara/base/texts.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
 import { createIdleNara } from "../../nara/testing/idle-nara.ts";
-import { accepted, ask, createTestHost, visit } from "../testing/test-host.ts";
+import { ask, createTestHost, visit } from "../testing/test-host.ts";
 import { createHostCommands } from "./commands.ts";
 
 test("no command of the host hides one of a service", () => {
@@ -57,16 +57,6 @@ test("the answer to a game has its result, or says why there was none", async ()
   expect((await ask(host, page, "play", ["fox", "well" as "rock"])).ok).toBe(false);
 });
 
-test("checkpoints are listed, and a refused proposal says why", async () => {
-  const host = createTestHost();
-  const page = await visit(host);
-  const told = await ask(host, page, "listCheckpoints", ["fox"]);
-  expect(told).toMatchObject({ ok: true, value: [{ id: "of fox" }] });
-  expect(await ask(host, page, "listCheckpoints", ["nobody"])).toEqual(accept([]));
-  const refused = refuse("A vote needs 6 neighbours online (currently 0). Try again later.");
-  expect(await ask(host, page, "proposeCheckpoint", [])).toEqual(refused);
-});
-
 test("a postcard is sent, or the refusal says why not", async () => {
   const host = createTestHost();
   const page = await visit(host);
@@ -76,32 +66,11 @@ test("a postcard is sent, or the refusal says why not", async () => {
   expect((await ask(host, page, "queuePostcard", [tooLong])).ok).toBe(false);
 });
 
-test("a note is written and read, and a refusal says why nobody keeps it", async () => {
-  const host = createTestHost();
-  const page = await visit(host);
-  const none = accept({ note: undefined, earlier: undefined });
-  expect(await ask(host, page, "readNote", [])).toEqual(none);
-  expect(await ask(host, page, "writeNote", ["hello"])).toEqual(accepted);
-  expect(await ask(host, page, "readNote", [])).toMatchObject({
-    value: { note: { text: "hello" } },
-  });
-  expect(await ask(host, page, "writeNote", ["alone"])).toEqual(refuse("nobody is here"));
-});
-
-test("a page of remembered events must not have the length 0", async () => {
-  const host = createTestHost();
-  const query = { kinds: [], name: "", words: "", cursor: "", limit: 0 };
-  expect((await ask(host, await visit(host), "recallEvents", [query])).ok).toBe(false);
-});
-
 test("a command of a service waits for earlier changes, and goes to the nara that runs then", async () => {
   const host = createTestHost();
   const page = await visit(host);
-  await ask(host, page, "writeNote", ["of the first nara"]);
-  page.send({ type: "command", id: 1, name: "startAnew", input: [] });
-  expect(await ask(host, page, "readNote", [])).toEqual(
-    accept({ note: undefined, earlier: undefined }),
-  );
+  page.send({ type: "command", id: 1, name: "rename", input: ["fox"] });
+  expect(await ask(host, page, "readNote", [])).toEqual(accept({ note: { text: "fox" } }));
 });
 
 test("commands that change the nara run one after the other", async () => {

@@ -7,7 +7,6 @@ import * as v from "valibot";
 import { maxDumpBytes } from "../../nara/base/limits.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
-import { wholeNumber } from "../../nara/base/schemas.ts";
 import { auraOf } from "../../nara/identity/aura.ts";
 import {
   type Identity,
@@ -16,10 +15,15 @@ import {
   renamedIdentity,
 } from "../../nara/identity/identity.ts";
 import { unwrapSoul, wrapSoul } from "../../nara/identity/seal.ts";
-import { checkedCommands, command, shortText } from "../../nara/runtime/service-api.ts";
-import type { ServiceCommands } from "../../nara/services/service-list.ts";
+import type { NaraCommands } from "../../nara/nara.ts";
+import {
+  checkedCommands,
+  command,
+  type SchemasOf,
+  shortText,
+} from "../../nara/runtime/service-api.ts";
 import { parseSnapshot } from "../../nara/services/user-data/backup.ts";
-import type { MemoryQuery, NaraLooks } from "../../nara/view/view.ts";
+import type { NaraLooks } from "../../nara/view/view.ts";
 import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
 import { exportEvents, importEvents } from "../storage/event-files.ts";
 import { settingChange } from "../storage/settings.ts";
@@ -37,7 +41,7 @@ import {
 import type { NaraRunner, NaraRunnerParts } from "./nara-runner.ts";
 
 type HostCommands = ReturnType<typeof createHostCommands>;
-type Commands = ServiceCommands & {
+type Commands = NaraCommands & {
   readonly [Name in keyof HostCommands]: HostCommands[Name]["run"];
 };
 
@@ -126,7 +130,7 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
 
   /** Commands that read or change the soul or the settings run in the runner's serial queue. */
   const queued = <Args extends readonly unknown[], Result>(
-    takes: Parameters<typeof command<Args, Result>>[0]["takes"],
+    takes: SchemasOf<Args>,
     run: (...args: Args) => MaybeAsync<Result>,
   ) =>
     command<Args, Result>({
@@ -137,7 +141,7 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
     });
 
   const onNara = <Args extends readonly unknown[], Result>(
-    takes: Parameters<typeof command<Args, Result>>[0]["takes"],
+    takes: SchemasOf<Args>,
     run: (nara: HostedNara, ...args: Args) => MaybeAsync<Result>,
   ) =>
     command<Args, Result>({
@@ -287,39 +291,5 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
     importEvents: onNara([eventFileSchema], (nara, dump: Blob) =>
       importEvents(dump, nara, () => runner.isRunning(nara), texts()),
     ),
-    //TEMP
-    writeNote: onNara([v.string()], ({ stash }, text: string) => stash.write(text)),
-    readNote: onNara([], ({ stash }) => accept({ note: stash.note(), earlier: stash.earlier() })),
-    proposeCheckpoint: onNara([], (nara) => nara.checkpoints.ask()),
-    listCheckpoints: onNara([shortText], ({ recall }, name: string) =>
-      accept(recall.details.checkpoints(name)),
-    ),
-    recallEvents: onNara(
-      [
-        v.object({
-          kinds: v.array(shortText),
-          name: shortText,
-          words: shortText,
-          jokeKeys: v.optional(v.array(shortText)),
-          cursor: shortText,
-          limit: wholeNumber(1),
-        }),
-      ],
-      ({ recall }, query: MemoryQuery) => accept(recall.details.page(query)),
-    ),
-    explainEvent: onNara([shortText], ({ recall }, id: string) =>
-      accept(recall.details.event(id) ?? null),
-    ),
-    explainBeliefs: onNara([shortText, wholeNumber(0)], ({ recall }, name: string, agoMs: number) =>
-      accept(recall.details.beliefs(name, agoMs)),
-    ),
-    describeAcquaintance: onNara([shortText], async ({ recall }, name: string) =>
-      accept(await recall.details.acquaintance(name)),
-    ),
-    describeLife: onNara([shortText], ({ recall }, name: string) =>
-      accept(recall.details.life(name)),
-    ),
-    describeClout: onNara([], async ({ recall }) => accept(await recall.details.clout())),
-    listDistances: onNara([], ({ recall }) => accept(recall.details.distances())),
   };
 }

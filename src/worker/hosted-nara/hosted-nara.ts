@@ -20,8 +20,7 @@ type MethodsUsedByHost =
   | ("syncNow" | "addCookieKey" | "unsubscribePush")
   | ("stopWithoutChau" | "life")
   | ("setMemory" | "setTransport")
-  | ("memories" | "remember" | "recall" | "checkpoints")
-  | ("stash" | "importUserData");
+  | ("memories" | "remember" | "importUserData");
 
 export interface HostedNara extends Pick<Nara, MethodsUsedByHost> {
   readonly commands: Nara["runtime"]["commands"];

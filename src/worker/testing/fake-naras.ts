@@ -9,13 +9,6 @@ import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { checkedCommands, command } from "../../nara/runtime/service-api.ts";
 import type { EarlierLife } from "../../nara/runtime/settings.ts";
-import type { Note } from "../../nara/services/stash/note.ts";
-import type {
-  AcquaintanceView,
-  BeliefView,
-  CheckpointView,
-  MemoryPage,
-} from "../../nara/view/view.ts";
 import { type NaraView, type NaraViewDelta, withDelta } from "../../nara/view/view-parts.ts";
 import { sampleView } from "../../ui/testing/sample-view.ts";
 import type { HostedNara, NaraMaker, StartSettings } from "../hosted-nara/hosted-nara.ts";
@@ -77,7 +70,12 @@ export function createFakeNaras(): FakeNaras {
   };
 }
 
-const fakeCommands = {
+const fakeCommands = (identity: Identity) => ({
+  readNote: command({
+    takes: [],
+    sends: false,
+    run: () => accept({ note: { text: identity.name } }),
+  }),
   play: command({
     takes: [v.string(), v.picklist(hands)],
     sends: true,
@@ -87,7 +85,7 @@ const fakeCommands = {
       return accept({ name, mine, theirs: "scissors", outcome: "won" });
     },
   }),
-};
+});
 
 function createFakeNara(
   identity: Identity,
@@ -99,7 +97,6 @@ function createFakeNara(
   const memories: SyncEvent[] = [];
   let hangs = false;
   let checksLeft = Number.POSITIVE_INFINITY;
-  let note: Note | undefined;
   let settings = first;
   let view = firstView(identity, first.plazaUrl);
   const server: FakeNara["server"] = { state: "connected" };
@@ -124,19 +121,6 @@ function createFakeNara(
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    recall: {
-      details: {
-        page: ({ cursor }) => pageAfter(cursor),
-        event: () => undefined,
-        beliefs: (name) => [{ ...noBelief, total: name.length }],
-        acquaintance: async () => noAcquaintance,
-        life: () => ({ bestFriends: { from: undefined, to: undefined }, place: 0, online: [] }),
-        distances: () => [],
-        checkpoints: (name) => (name === "nobody" ? [] : [{ ...oneCheckpoint, id: `of ${name}` }]),
-        clout: async () => ({ steps: [], opinionsOfMe: [], isRoughGuess: false }),
-      },
-      memory: () => view.memory,
-    },
     strangers: {
       policy: () => "shown",
       isStrangerKey: () => true,
@@ -159,14 +143,6 @@ function createFakeNara(
     reachesOthers: async () => checksLeft-- > 0,
     userData: { load: async () => accept(undefined) },
     importUserData: async () => accept(undefined),
-    stash: {
-      write: (text) => {
-        note = { text, savedAtMs: 1_767_225_600_000 };
-        return Promise.resolve(text === "alone" ? refuse("nobody is here") : accept(undefined));
-      },
-      note: () => note,
-      earlier: () => undefined,
-    },
     setMemory: (next) => {
       settings = { ...settings, memory: next };
     },
@@ -176,10 +152,7 @@ function createFakeNara(
     setPublicWebApi: (next) => {
       settings = { ...settings, publicWebApi: next };
     },
-    commands: checkedCommands([{ commands: fakeCommands }], alwaysEnglish, () => false),
-    checkpoints: {
-      ask: () => refuse("A vote needs 6 neighbours online (currently 0). Try again later."),
-    },
+    commands: checkedCommands([{ commands: fakeCommands(identity) }], alwaysEnglish, () => false),
     memories: () => memories,
     remember: (events) => {
       const news = events.filter(({ id }) => memories.every((known) => known.id !== id));
@@ -215,30 +188,6 @@ function createFakeNara(
   };
 }
 
-/** Two pages without entries. */
-const pageAfter = (cursor: string): MemoryPage => ({
-  entries: [],
-  cursor: cursor === "" ? "second" : "",
-  total: 2,
-});
-
-const oneCheckpoint: CheckpointView = {
-  id: "",
-  asOfMs: 1,
-  previousId: "",
-  voters: [],
-  figures: { restarts: 0, uptimeS: 0, firstSeenAtMs: 0 },
-};
-
-const noBelief: BeliefView = {
-  belief: "restarts",
-  value: 0,
-  online: "",
-  summary: undefined,
-  reasons: [],
-  total: 0,
-};
-
 function firstView({ name, id, bondValid }: Identity, address: string): NaraView {
   const sample = sampleView(0, 0);
   return {
@@ -248,10 +197,3 @@ function firstView({ name, id, bondValid }: Identity, address: string): NaraView
     plaza: { state: "connecting", address, attempt: 1 },
   };
 }
-
-const noAcquaintance: AcquaintanceView = {
-  sinceMs: 0,
-  teases: { byMe: 0, ofMe: 0 },
-  postcardsPassedOn: 0,
-  opinionOfMe: 0,
-};

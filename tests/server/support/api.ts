@@ -1,18 +1,13 @@
 /** Requests to the server API, for tests with and without sockets. */
+
 import { randomBytes } from "node:crypto";
-import type { Outcome } from "../../../src/nara/base/outcome.ts";
 import type { ApiParams, ServerApi } from "../../../src/nara/base/server-api.ts";
+import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { keyOf } from "./relay.ts";
 
 type Mail = ApiParams<"mail.send">["mails"][number];
 
 export const newId = (): string => randomBytes(16).toString("hex");
-
-export async function unwrap<Value>(response: Promise<Outcome<Value>>): Promise<Value> {
-  const outcome = await response;
-  if (!outcome.ok) throw new Error(outcome.refusal);
-  return outcome.value;
-}
 
 export const allowSenders = (server: ServerApi, ...names: string[]) =>
   server.request("mailbox.update", { senders: names.map(keyOf), muted: [], tickets: [] });

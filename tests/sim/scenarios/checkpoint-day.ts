@@ -20,7 +20,7 @@ export const checkpointDay = scenario("checkpoint-day", {
     // Within a day all naras propose by themselves.
     if (size.hours < 24) {
       for (const nara of naras) {
-        const asked = nara.instance().checkpoints.ask();
+        const asked = await nara.instance().proposeCheckpoint();
         expect(
           asked.ok,
           `${nara.name} may ask for a checkpoint${asked.ok ? "" : `: ${asked.refusal}`}`,

@@ -77,7 +77,7 @@ const visitsAllDay = ({ isAttacked }: { readonly isAttacked: boolean }): Scenari
       chainOf(nara.instance().runtime, oldest.name)[0]?.id;
     await world.startNaras([oldest, ...voters], { minutes: 1 });
     await world.pass({ minutes: 10 });
-    const asked = oldest.instance().checkpoints.ask();
+    const asked = await oldest.instance().proposeCheckpoint();
     expect(asked.ok, `${oldest.name} may ask for a checkpoint`);
     await world.pass({ minutes: 2 });
     const checkpoint = checkpointIn(oldest);

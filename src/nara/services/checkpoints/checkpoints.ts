@@ -8,6 +8,7 @@
  * - All figures come from the fold. A nara does not vote about a life whose start it does not know.
  * - It neither proposes nor votes while its figures may be out of date.
  */
+
 import type { DropReason } from "../../base/drops.ts";
 import { minCheckpointIntervalS } from "../../base/limits.ts";
 import { nsPerS } from "../../base/nanoseconds.ts";
@@ -17,6 +18,7 @@ import { latestCheckpointOf, provenOnly } from "../../ledger/queries.ts";
 import { provenOnlineMs } from "../../life/fold.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
 import { type ApiOf, builtInService } from "../../runtime/service.ts";
+import { command } from "../../runtime/service-api.ts";
 import { presenceService } from "../presence/presence.ts";
 import { type AnswerView, answerView, type CheckpointsView } from "./checkpoints-view.ts";
 import { type Figures, type Proposal, proposal, vote, voteWindowS } from "./messages.ts";
@@ -116,9 +118,11 @@ export const checkpointsService = builtInService({
     };
 
     return {
-      /** Proposes a checkpoint about this nara now. A refusal is a sentence for people. */
-      ask: proposer.ask,
       views: { checkpoints: (): CheckpointsView => ({ ballot: proposer.ballot(), answers }) },
+      commands: {
+        /** Proposes a checkpoint about this nara now. The view shows the vote and its result. */
+        proposeCheckpoint: command({ takes: [], sends: true, run: proposer.ask }),
+      },
       start() {
         nara.on(proposal, ({ payload }) => answer(payload));
         proposer.start();

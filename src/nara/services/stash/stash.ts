@@ -14,7 +14,10 @@
  * Sources: docs/reference/protocol/mesh-runtime-checkpoints.md §4;
  * docs/reference/differences.md, Stash.
  */
+
+import * as v from "valibot";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
+import { accept, refuse } from "../../base/outcome.ts";
 import { chau, heyThere } from "../../events/presence.ts";
 import { social } from "../../events/social.ts";
 import { reachableNeighbours } from "../../neighbours/neighbour.ts";
@@ -26,6 +29,7 @@ import {
   builtInService,
   type ServiceContext,
 } from "../../runtime/service.ts";
+import { command } from "../../runtime/service-api.ts";
 import { presenceService } from "../presence/presence.ts";
 import { createKeeper, createNoteReturns, maxOwners, responseOf } from "./keeper.ts";
 import {
@@ -177,7 +181,6 @@ export const stashService = builtInService({
     return {
       write: own.write,
       note: own.note,
-      earlier: own.earlier,
       figures,
       views: {
         stash: (): StashView => ({
@@ -187,6 +190,26 @@ export const stashService = builtInService({
           confidants: confidants().sort(),
           wanted: wantedConfidants,
           keeping: { owners: keeper.count, bytes: keeper.bytes, room: room() },
+        }),
+      },
+      commands: {
+        /**
+         * Replaces the note and its earlier version. Succeeds when the device has persisted it or, without a
+         * device, a confidant has it. So it needs no connection.
+         */
+        writeNote: command({
+          takes: [v.string()],
+          sends: false,
+          run: (text: string) =>
+            nara.settings.manners.readOnly
+              ? refuse(nara.texts().refusals.readOnly)
+              : own.write(text, "device"),
+        }),
+        /** `earlier` is an older version that the user has not replaced. */
+        readNote: command({
+          takes: [],
+          sends: false,
+          run: () => accept({ note: own.note(), earlier: own.earlier() }),
         }),
       },
       start() {
