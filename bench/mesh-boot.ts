@@ -9,7 +9,7 @@ import { createTunnelClient } from "../src/adapters/mesh/tunnel-client.ts";
 import { createWebSocketPlaza } from "../src/adapters/plaza/mqtt-web-socket.ts";
 import { createSystemRandom } from "../src/adapters/random.ts";
 import { maxBatchEvents, maxSyncEvents } from "../src/nara/base/limits.ts";
-import type { MeshSend } from "../src/nara/base/mesh-transport.ts";
+import type { MeshSend } from "../src/nara/base/ports.ts";
 import type { SyncEvent } from "../src/nara/events/sync-event.ts";
 import { memoryProfile } from "../src/nara/identity/host.ts";
 import { createIdentity } from "../src/nara/identity/identity.ts";

@@ -9,7 +9,7 @@ import { createSystemClock } from "../src/adapters/clock.ts";
 import { createNobleCrypto } from "../src/adapters/crypto/noble-crypto.ts";
 import { createTunnelClient, type TunnelClient } from "../src/adapters/mesh/tunnel-client.ts";
 import { createSystemRandom } from "../src/adapters/random.ts";
-import type { MeshHandler } from "../src/nara/base/mesh-transport.ts";
+import type { MeshHandler } from "../src/nara/base/ports.ts";
 import { createIdentity } from "../src/nara/identity/identity.ts";
 import { bindSoul } from "../src/nara/identity/soul.ts";
 import { limits } from "../src/server/base/limits.ts";

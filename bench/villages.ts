@@ -3,8 +3,9 @@
  * (docs/explanation/scale.md). The networks are in memory, and their time is virtual. Bytes are topics, headers
  * and bodies, without the frames of MQTT, the tunnel and TLS.
  */
-import type { MeshRequest, MeshResponse } from "../src/nara/base/mesh-transport.ts";
+
 import { nsOfMs, nsOfS } from "../src/nara/base/nanoseconds.ts";
+import type { MeshRequest, MeshResponse } from "../src/nara/base/ports.ts";
 import { encodeBase64 } from "../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../src/nara/codec/utf8.ts";
 import { chauPayload, heyTherePayload, heyThereTopic } from "../src/nara/events/presence.ts";

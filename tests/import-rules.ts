@@ -187,7 +187,6 @@ const layers: readonly Layer[] = [
         target,
         "src/nara/base/outcome.ts",
         "src/nara/base/ports.ts",
-        "src/nara/base/mesh-transport.ts",
         "@noble/ciphers",
         "@noble/hashes",
       ),

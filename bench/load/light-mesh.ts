@@ -11,8 +11,7 @@
  * | tease | about every ten minutes | one neighbour |
  */
 import { maxBatchBytes } from "../../src/nara/base/limits.ts";
-import type { MeshHandler, MeshResponse } from "../../src/nara/base/mesh-transport.ts";
-import type { Cancel } from "../../src/nara/base/ports.ts";
+import type { Cancel, MeshHandler, MeshResponse } from "../../src/nara/base/ports.ts";
 import { pick, shuffled } from "../../src/nara/base/random.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { isEvidence } from "../../src/nara/events/social.ts";

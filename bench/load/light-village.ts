@@ -2,8 +2,7 @@
  * What all light clients of one village know. One of them reads the plaza for all, and nothing is verified. So they
  * can send zines and answers of a real size, without the work of a real nara.
  */
-import type { MeshHint } from "../../src/nara/base/mesh-transport.ts";
-import type { PlazaFrame } from "../../src/nara/base/ports.ts";
+import type { MeshHint, PlazaFrame } from "../../src/nara/base/ports.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import { memoryProfile } from "../../src/nara/identity/host.ts";

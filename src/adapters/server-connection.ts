@@ -1,14 +1,6 @@
 /** Connects a nara to a server: to its relay, and to its plaza or another one. */
-import { type MeshTransport, noMesh } from "../nara/base/mesh-transport.ts";
-import type {
-  Cancel,
-  Clock,
-  KeyPair,
-  Plaza,
-  PlazaClosed,
-  PlazaLink,
-  Ports,
-} from "../nara/base/ports.ts";
+import type { MeshTransport, Cancel, Clock, KeyPair, Plaza, PlazaClosed, PlazaLink, Ports } from "../nara/base/ports.ts";
+import { noMesh } from "../nara/base/mesh-transport.ts";
 import { waitAtMost } from "../nara/base/retry.ts";
 import type { ServerApi } from "../nara/base/server-api.ts";
 import type { CurrentTexts } from "../nara/base/texts.ts";

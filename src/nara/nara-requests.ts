@@ -2,8 +2,7 @@
  * Answers the requests that a nara gets over HTTP: from other naras, and from tools and dashboards.
  */
 
-import type { MeshHandler } from "./base/mesh-transport.ts";
-import type { KeyPair, Ports } from "./base/ports.ts";
+import type { KeyPair, MeshHandler, Ports } from "./base/ports.ts";
 import type { CreateEndpoint, MeshNeighbour } from "./mesh/endpoints/endpoint.ts";
 import { createMeshRouter } from "./mesh/router.ts";
 import { createWorkBudget, type WorkBudget } from "./mesh/work-budget.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { chooseCrypto } from "../adapters/crypto/web-crypto.ts";
-import type { MeshResponse } from "./base/mesh-transport.ts";
 import { secondsOf } from "./base/nanoseconds.ts";
+import type { MeshResponse } from "./base/ports.ts";
 import { encodeBase64 } from "./codec/base64.ts";
 import { utf8 } from "./codec/utf8.ts";
 import { newSyncEvent, signSyncEvent } from "./events/sync-event.ts";

@@ -4,9 +4,8 @@
  * challenge, so it is not valid at another relay, in another connection or later.
  */
 
-import { type Guide, maxGuides } from "../nara/base/mesh-transport.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
-import type { KeyPair, SignatureClaim } from "../nara/base/ports.ts";
+import { type Guide, type KeyPair, maxGuides, type SignatureClaim } from "../nara/base/ports.ts";
 import { decodeBase64, encodeBase64 } from "../nara/codec/base64.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
 

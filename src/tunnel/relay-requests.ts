@@ -7,7 +7,7 @@ import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { concatBytes, randomBytes } from "@noble/hashes/utils.js";
-import type { MeshHint } from "../nara/base/mesh-transport.ts";
+import type { MeshHint } from "../nara/base/ports.ts";
 import { decodeBase64 } from "../nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../nara/codec/utf8.ts";
 import type { RequestHead } from "./frames.ts";

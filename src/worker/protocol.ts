@@ -2,7 +2,6 @@
  * What a page knows of its host and its nara: the types of messages and commands, and the limits and pure
  * rules that both sides apply. Nothing here loads the nara itself.
  */
-
 import type { CommandName } from "./host/commands.ts";
 
 export { compareHands, handIcons, hands } from "../nara/base/hands.ts";
@@ -12,7 +11,7 @@ export {
   minAbsenceMs,
   minCheckpointIntervalS,
 } from "../nara/base/limits.ts";
-export { maxGuides } from "../nara/base/mesh-transport.ts";
+export { maxGuides } from "../nara/base/ports.ts";
 export { nicknameLimit, postcardLimit } from "../nara/codec/written-text.ts";
 export { jokeKeyOfIndex, stamps } from "../nara/events/social-reasons.ts";
 export { maxMemoryEvents, minMemoryEvents } from "../nara/identity/host.ts";

@@ -2,7 +2,7 @@
 
 import { beforeEach, expect, test } from "vitest";
 import { maxAnsweringBurstMs } from "../../src/nara/base/limits.ts";
-import type { MeshHeaders, MeshResponse } from "../../src/nara/base/mesh-transport.ts";
+import type { MeshHeaders, MeshResponse } from "../../src/nara/base/ports.ts";
 import type { TierOf } from "../../src/nara/base/tiers.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";

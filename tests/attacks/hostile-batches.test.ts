@@ -6,7 +6,7 @@
 import { expect, test } from "vitest";
 import type { DropReason } from "../../src/nara/base/drops.ts";
 import { maxBatchEvents } from "../../src/nara/base/limits.ts";
-import type { MeshResponse } from "../../src/nara/base/mesh-transport.ts";
+import type { MeshResponse } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";

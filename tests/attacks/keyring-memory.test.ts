@@ -17,17 +17,13 @@ test("a keyring keeps no long id, whether it is pinned or only claimed", () => {
   expect(conflicts).toEqual([{ name: alice.name, times: 1 }]);
 });
 
-test("names that one nara introduces displace each other, and not other newcomers", () => {
+test("introduced names and their ids stay within the capacity of the keyring", () => {
   const keyring = createKeyring(alice, () => 0);
-  keyring.pin("carol", "", "the key of carol");
-  keyring.pinIntroduced("dave", "the key of dave", "bob");
   for (let index = 0; index < 2 * maxPins; index++) {
-    keyring.pinIntroduced(`key-${index}`, `key ${index}`, mallory.name);
-    // A newspaper does not sign the name, so the entry stays one of mallory.
+    keyring.pinIntroduced(`key-${index}`, `key ${index}`);
     keyring.pin(`key-${index}`, `id-${index}`, `key ${index}`, false);
   }
   expect(keyring.size).toBeLessThanOrEqual(maxPins);
-  expect(["carol", "dave"].map(keyring.keyOf)).toEqual(["the key of carol", "the key of dave"]);
   const ids = repeat(2 * maxPins, (index) => `id-${index}`).filter(keyring.nameOfId);
   expect(ids.length).toBeLessThan(maxPins);
 });

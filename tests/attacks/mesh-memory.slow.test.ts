@@ -1,8 +1,8 @@
 /** Measures the memory of a nara after many hostile requests. */
 import { expect, test } from "vitest";
 import { maxFrameBytes } from "../../src/nara/base/limits.ts";
-import type { MeshHandler, MeshTransport } from "../../src/nara/base/mesh-transport.ts";
 import { refuse } from "../../src/nara/base/outcome.ts";
+import type { MeshHandler, MeshTransport } from "../../src/nara/base/ports.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";

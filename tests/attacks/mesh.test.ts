@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { maxBatchBytes } from "../../src/nara/base/limits.ts";
-import type { MeshHandler, MeshRequest, MeshResponse } from "../../src/nara/base/mesh-transport.ts";
+import type { MeshHandler, MeshRequest, MeshResponse } from "../../src/nara/base/ports.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";

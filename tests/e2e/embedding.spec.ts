@@ -2,7 +2,7 @@
 
 import { expect, type Page, test } from "@playwright/test";
 import type { EmbeddedNara } from "../../src/nara/view/view.ts";
-import { creatureColours } from "../../src/shared/creature/colours.ts";
+import { creatureColours } from "../../src/shared/creature/drawing.ts";
 import { embedLine } from "../../src/ui/base/embedding.ts";
 import { complaintsOf } from "./support/axe.ts";
 import { shortName } from "./support/nara-page.ts";

@@ -1,7 +1,7 @@
 /** Mesh addresses: their kinds, the calls to them, and what browsers see there. */
 import { randomBytes } from "node:crypto";
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
-import type { MeshRequest, MeshResponse } from "../../src/nara/base/mesh-transport.ts";
+import type { MeshRequest, MeshResponse } from "../../src/nara/base/ports.ts";
 import { startHttpPeer } from "./support/peers.ts";
 import {
   call,

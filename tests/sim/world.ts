@@ -3,8 +3,7 @@
  * that is random. All naras share one plaza and one mesh.
  */
 
-import type { Guide } from "../../src/nara/base/mesh-transport.ts";
-import type { Crypto, Plaza } from "../../src/nara/base/ports.ts";
+import type { Crypto, Guide, Plaza } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { type MemoryMode, memoryProfile } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";

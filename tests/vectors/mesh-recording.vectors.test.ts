@@ -5,8 +5,8 @@
  */
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
-import type { MeshResponse } from "../../src/nara/base/mesh-transport.ts";
 import { accept, refuse } from "../../src/nara/base/outcome.ts";
+import type { MeshResponse } from "../../src/nara/base/ports.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Coordinate } from "../../src/nara/identity/barrio.ts";

@@ -6,7 +6,7 @@
 
 import { beforeAll, expect, test } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
-import type { MeshResponse } from "../../src/nara/base/mesh-transport.ts";
+import type { MeshResponse } from "../../src/nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent, encodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { verifyResponse } from "../../src/nara/mesh/auth.ts";

@@ -7,10 +7,10 @@
  * - A witness can supply the past for ten minutes after the first meeting. Without guides it can also fill a
  *   gap in listening. Guides can correct a page at any time.
  */
-import { createFairStore } from "../base/fair-store.ts";
+
 import { msOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
-import type { TierOf } from "../base/tiers.ts";
+import { createTieredStore, type TierOf } from "../base/tiers.ts";
 import { bringsKey, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { OnlineState } from "../identity/looks.ts";
 import type { Ledger } from "../ledger/ledger.ts";
@@ -114,7 +114,7 @@ const signSpacingMs = 60_000;
 export function createLives(deps: LivesDeps): Lives {
   const { me, clock, ledger, listening, patienceMsFor } = deps;
   const changed = new Set<string>();
-  const watched = createFairStore<Watched>({
+  const watched = createTieredStore<Watched>({
     max: maxLives,
     tierOf: (name) => (name === me ? "guide" : deps.tierOf(name)),
     onlineMsOf: ({ folded }) => folded.uptimeMs,

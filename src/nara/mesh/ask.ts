@@ -4,16 +4,17 @@
  */
 
 import type { DropReason } from "../base/drops.ts";
+import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type {
+  Clock,
+  Crypto,
   ListQuestion,
   MeshBounds,
   MeshFailure,
   MeshHeaders,
   MeshRequest,
   MeshSend,
-} from "../base/mesh-transport.ts";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
-import type { Clock, Crypto } from "../base/ports.ts";
+} from "../base/ports.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import type { Author } from "../sync/event-list.ts";
 import type { Keyring } from "../trust/keyring.ts";

@@ -13,9 +13,8 @@
  */
 import { sha256 } from "#sha256";
 import type { DropReason } from "../base/drops.ts";
-import type { MeshHeaders } from "../base/mesh-transport.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
-import type { Crypto } from "../base/ports.ts";
+import type { Crypto, MeshHeaders } from "../base/ports.ts";
 import { decodeBase64, encodeBase64 } from "../codec/base64.ts";
 import { goDuration } from "../codec/go-time.ts";
 import { utf8 } from "../codec/utf8.ts";

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
-import type { MeshTransport } from "../base/mesh-transport.ts";
 import { accept, refuse } from "../base/outcome.ts";
+import type { MeshTransport } from "../base/ports.ts";
 import { encodeBase64 } from "../codec/base64.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../events/sync-event.ts";

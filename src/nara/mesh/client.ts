@@ -5,9 +5,9 @@
 
 import type { DropReason } from "../base/drops.ts";
 import { maxBatchBytes, maxFrameBytes } from "../base/limits.ts";
-import type { MeshTransport } from "../base/mesh-transport.ts";
 import { nsPerS } from "../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
+import type { MeshTransport } from "../base/ports.ts";
 import { bool, decodeGoStream, encodeGo, type GoType, struct, text } from "../codec/go-types.ts";
 import type { JsonRefusal } from "../codec/json-reader.ts";
 import { encodeSyncEvent, type SyncEvent } from "../events/sync-event.ts";

@@ -4,9 +4,8 @@
  * which is only used after the proven address.
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §1 "Client, discovery, resolution"; Weaknesses 4)
  */
-import { createFairStore } from "../base/fair-store.ts";
 import { maxFieldBytes } from "../base/limits.ts";
-import type { TierOf } from "../base/tiers.ts";
+import { type TierOf, createTieredStore } from "../base/tiers.ts";
 
 export type PeerRegistry = ReturnType<typeof createPeerRegistry>;
 
@@ -27,12 +26,7 @@ interface Peer {
 }
 
 export function createPeerRegistry(tierOf: TierOf = () => "new") {
-  const peers = createFairStore<Peer>({
-    max: maxPeers,
-    tierOf,
-    // Howdys can name any number of invented naras, so all hints count as entries of one owner.
-    ownerOf: (name, { proven }) => (proven === "" ? "" : name),
-  });
+  const peers = createTieredStore<Peer>({ max: maxPeers, tierOf });
 
   const keep = (name: string, peer: Peer): void => {
     if (peer.proven === "" && peer.hinted === "") peers.delete(name);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { MeshHint } from "../base/mesh-transport.ts";
 import { accept, refuse } from "../base/outcome.ts";
+import type { MeshHint } from "../base/ports.ts";
 import { personNamed } from "../testing/mesh-nara.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { createKeyring } from "../trust/keyring.ts";

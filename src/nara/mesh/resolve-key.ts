@@ -6,11 +6,9 @@
  * answers a ping at that address with that key. A ping is not signed, so the name stays unproven, and the address
  * stays a hint.
  */
-
-import { BoundedMap } from "../base/bounded-map.ts";
-import type { MeshHint, MeshHints } from "../base/mesh-transport.ts";
-import type { Clock } from "../base/ports.ts";
-import { perMinute, TokenBucket } from "../base/token-bucket.ts";
+import { BoundedMap, setNewest } from "../base/bounded-map.ts";
+import type { MeshHint, MeshHints, Clock } from "../base/ports.ts";
+import { perMinute, TokenBucket, createRateLimit } from "../base/token-bucket.ts";
 import { decodeBase64 } from "../codec/base64.ts";
 import { isValidPeerName } from "../identity/names.ts";
 import type { Keyring } from "../trust/keyring.ts";

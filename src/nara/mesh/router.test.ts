@@ -1,8 +1,8 @@
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { maxBatchBytes, maxFrameBytes, maxPostcardHops } from "../base/limits.ts";
-import type { MeshResponse } from "../base/mesh-transport.ts";
 import { refuse } from "../base/outcome.ts";
+import type { MeshResponse } from "../base/ports.ts";
 import { utf8 } from "../codec/utf8.ts";
 import {
   encodeSyncEvent,

@@ -6,8 +6,7 @@
 import { sha256 } from "#sha256";
 import { BoundedMap } from "../base/bounded-map.ts";
 import { maxFrameBytes } from "../base/limits.ts";
-import type { MeshHandler, MeshRequest, MeshResponse } from "../base/mesh-transport.ts";
-import type { Clock } from "../base/ports.ts";
+import type { Clock, MeshHandler, MeshRequest, MeshResponse } from "../base/ports.ts";
 import { encodeBase64 } from "../codec/base64.ts";
 import { fromUtf8 } from "../codec/utf8.ts";
 import { dropReasons, nameHeader, type SignedBy, signResponse, verifyRequest } from "./auth.ts";

@@ -2,7 +2,7 @@
  * Stores the function that answers requests from peers. There is none at first. A new one replaces
  * the old one.
  */
-import type { MeshHandler, MeshTransport } from "../base/mesh-transport.ts";
+import type { MeshHandler, MeshTransport } from "../base/ports.ts";
 
 export interface Serving {
   readonly serve: MeshTransport["serve"];

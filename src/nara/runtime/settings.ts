@@ -1,5 +1,5 @@
 /** What a host decides about its nara. Built-in services read it from `nara.settings`. */
-import type { MeshTransport } from "../base/mesh-transport.ts";
+import type { MeshTransport } from "../base/ports.ts";
 import { type HostInfo, type MemoryProfile, memoryProfile, unknownHost } from "../identity/host.ts";
 import type { Identity } from "../identity/identity.ts";
 import { type Manners, openManners } from "../identity/manners.ts";

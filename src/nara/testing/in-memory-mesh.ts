@@ -1,6 +1,8 @@
 /** A mesh in memory. Requests are function calls, and tests can cause failures. */
 import { createListeners } from "../base/listeners.ts";
+import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type {
+  Clock,
   MeshBounds,
   MeshFailure,
   MeshHandler,
@@ -8,9 +10,7 @@ import type {
   MeshRequest,
   MeshResponse,
   MeshTransport,
-} from "../base/mesh-transport.ts";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
-import type { Clock } from "../base/ports.ts";
+} from "../base/ports.ts";
 import { meshUrl } from "../mesh/protocol.ts";
 import type { DeliveryDelays } from "./network-conditions.ts";
 

@@ -6,9 +6,8 @@
  * wait, until the plaza closes the connection. Requests over the mesh get no answer. When it thaws,
  * the waiting messages are handled in order of arrival, and then the timers that are due.
  */
-import { createYieldToEventLoop } from "../base/event-loop-turns.ts";
-import type { MeshTransport } from "../base/mesh-transport.ts";
-import type { Cancel, Clock, Plaza } from "../base/ports.ts";
+import { createYieldToEventLoop } from "../../adapters/clock.ts";
+import type { Cancel, Clock, MeshTransport, Plaza } from "../base/ports.ts";
 
 export interface Machine {
   readonly clock: Clock;

@@ -6,7 +6,7 @@ import type {
   MeshRequest,
   MeshResponse,
   MeshTransport,
-} from "../base/mesh-transport.ts";
+} from "../base/ports.ts";
 import { meshUrl } from "../mesh/protocol.ts";
 
 export interface MeshPair {

@@ -4,8 +4,14 @@
  */
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import type { DropReason } from "../base/drops.ts";
-import type { MeshHandler, MeshHeaders, MeshResponse } from "../base/mesh-transport.ts";
-import type { Clock, Crypto, KeyPair } from "../base/ports.ts";
+import type {
+  Clock,
+  Crypto,
+  KeyPair,
+  MeshHandler,
+  MeshHeaders,
+  MeshResponse,
+} from "../base/ports.ts";
 import { encodeBase64 } from "../codec/base64.ts";
 import { utf8 } from "../codec/utf8.ts";
 import type { Coordinate } from "../identity/barrio.ts";

@@ -4,9 +4,8 @@
  * if they came from the network.
  */
 import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
-import type { MeshTransport } from "../base/mesh-transport.ts";
 import { accept, refuse } from "../base/outcome.ts";
-import type { Crypto, KeyPair, LogLine, Plaza } from "../base/ports.ts";
+import type { Crypto, KeyPair, LogLine, MeshTransport, Plaza } from "../base/ports.ts";
 import { encodeBase64 } from "../codec/base64.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import {

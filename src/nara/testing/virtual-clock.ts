@@ -6,7 +6,7 @@
  * same. After each timer, the clock waits for all promises and for longer work of naras and plazas,
  * such as verification (`beforeNext`).
  */
-import { createYieldToEventLoop } from "../base/event-loop-turns.ts";
+import { createYieldToEventLoop } from "../../adapters/clock.ts";
 import type { Cancel, Clock } from "../base/ports.ts";
 import { createTimerQueue } from "./timer-queue.ts";
 

@@ -5,8 +5,8 @@
 
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import type { DropReason } from "../base/drops.ts";
-import type { MeshResponse } from "../base/mesh-transport.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
+import type { MeshResponse } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { newSyncEvent, signSyncEvent } from "../events/sync-event.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";

@@ -1,9 +1,9 @@
 import nodeCrypto from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { createYieldToEventLoop } from "../../adapters/clock.ts";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import type { DropReason } from "../base/drops.ts";
-import { createYieldToEventLoop } from "../base/event-loop-turns.ts";
 import { encodeBase64 } from "../codec/base64.ts";
 import { newSyncEvent, signSyncEvent } from "../events/sync-event.ts";
 import { createLedger } from "../ledger/ledger.ts";

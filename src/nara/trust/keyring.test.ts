@@ -133,15 +133,11 @@ test("the callback is called for every conflict", () => {
   expect(conflicts).toEqual(["alice 1", "alice 2"]);
 });
 
-test("names that one nara introduces displace each other, unless they have spoken themselves", () => {
+test("an introduced key cannot replace a proven one", () => {
   const keyring = createKeyring(me, () => 0);
-  keyring.pinIntroduced("carol", "key-c", "bob");
-  keyring.pinIntroduced("dave", "key-d", "mallory");
-  keyring.pin("dave", "", "key-d");
-  for (let index = 0; index < 2 * maxPins; index++)
-    keyring.pinIntroduced(`ghost-${index}`, `key-${index}`, "mallory");
-  expect(["carol", "dave", "ghost-0"].map(keyring.keyOf)).toEqual(["key-c", "key-d", undefined]);
-  expect(keyring.pinIntroduced("carol", "another-key", "mallory")).toBe("key_conflict");
+  keyring.pinIntroduced("carol", "key-c");
+  expect(keyring.pinIntroduced("carol", "another-key")).toBe("key_conflict");
+  expect(keyring.keyOf("carol")).toBe("key-c");
 });
 
 test("a name that nobody has proved belongs to the key of the latest newspaper", () => {

@@ -11,7 +11,7 @@ import type { DropReason } from "../base/drops.ts";
 import { createFairStore } from "../base/fair-store.ts";
 import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import type { Crypto, ErasedNaras, SignatureClaim } from "../base/ports.ts";
-import { isTrustedTier, type TierOf, type TrustTier } from "../base/tiers.ts";
+import { isTrustedTier, type TierOf, type TrustTier, createTieredStore } from "../base/tiers.ts";
 import { decodeBase64 } from "../codec/base64.ts";
 
 export interface KeyConflict {
@@ -56,17 +56,11 @@ export interface Keyring {
    */
   pin(name: string, id: string, publicKey: string, nameIsSigned?: boolean): PinVerdict;
   /**
-   * Pins a key that another nara has passed on. Until its owner sends something itself, it counts as an entry of
-   * that nara, so invented keys displace each other first.
+   * Pins a key that another nara has passed on.
    *
    * @param nameIsSigned false if only an answer to `/ping` has named the key. See `pin`
    */
-  pinIntroduced(
-    name: string,
-    publicKey: string,
-    introducer: string,
-    nameIsSigned?: boolean,
-  ): PinVerdict;
+  pinIntroduced(name: string, publicKey: string, nameIsSigned?: boolean): PinVerdict;
   /** Pins a key that the own server names, also if the name has another one. The name of this nara keeps its key. */
   pinFromServer(owner: IdOwner): void;
   /**
@@ -102,8 +96,6 @@ interface PinnedKey {
   id: string;
   /** A signature with the key covered the name. */
   isNameProven: boolean;
-  /** The nara that introduced it; "" if the owner sent something itself. */
-  introducer: string;
   conflicts: number;
 }
 
@@ -134,28 +126,25 @@ export function createKeyring(
     nameOfId.delete(id);
     forgetListeners.notify(name);
   };
-  const byName = createFairStore<PinnedKey>({
+  const byName = createTieredStore<PinnedKey>({
     max: maxPins,
     tierOf: (name): TrustTier => (name === self.name ? "guide" : tierOf(name)),
-    ownerOf: (name, { introducer }) => introducer || name,
     onEvicted: onForgotten,
   });
   /** For each id, those that claim it: trusted naras first, then the newest claims. */
-  const claims = createFairStore<readonly IdOwner[]>({
+  const claims = createTieredStore<readonly IdOwner[]>({
     max: maxPins,
     tierOf: (_id, [first]) => tierOf(first?.name ?? ""),
-    ownerOf: (_id, [first]) => first?.name ?? "",
   });
 
-  const newPin = (publicKey: string, introducer: string): PinnedKey => ({
+  const newPin = (publicKey: string): PinnedKey => ({
     publicKey,
     atMs: nowMs(),
     id: "",
     isNameProven: false,
-    introducer,
     conflicts: 0,
   });
-  byName.set(self.name, { ...newPin(self.publicKey, ""), id: self.id, isNameProven: true });
+  byName.set(self.name, { ...newPin(self.publicKey), id: self.id, isNameProven: true });
   nameOfId.set(self.id, self.name);
 
   const ownerOf = (id: string): PinnedKey | undefined => byName.get(nameOfId.get(id) ?? "");
@@ -199,11 +188,11 @@ export function createKeyring(
   };
 
   /** Gives the name this key, unless it has it already. A new pin is unproven. */
-  const giveKey = (name: string, publicKey: string, introducer = ""): PinnedKey => {
+  const giveKey = (name: string, publicKey: string): PinnedKey => {
     const known = byName.get(name);
     if (known?.publicKey === publicKey) return known;
     forget(name);
-    const pin = newPin(publicKey, introducer);
+    const pin = newPin(publicKey);
     byName.set(name, pin);
     pinListeners.notify({ name, publicKey });
     return pin;
@@ -247,10 +236,7 @@ export function createKeyring(
         return verdict;
       }
       const pin = giveKey(name, publicKey);
-      if (nameIsSigned) {
-        pin.introducer = "";
-        confirm(name, publicKey);
-      }
+      if (nameIsSigned) confirm(name, publicKey);
       if (id === "" || id === pin.id) return verdict;
       if (pin.id !== "" || !winsId(id, { name, publicKey })) {
         noteConflict(name);
@@ -262,10 +248,10 @@ export function createKeyring(
       nameOfId.set(id, name);
       return verdict;
     },
-    pinIntroduced(name, publicKey, introducer, nameIsSigned = true) {
+    pinIntroduced(name, publicKey, nameIsSigned = true) {
       const verdict = judge(name, "", publicKey);
       if (verdict === "key_conflict") noteConflict(name);
-      else giveKey(name, publicKey, introducer);
+      else giveKey(name, publicKey);
       if (nameIsSigned) confirm(name, publicKey);
       return verdict;
     },

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Guide } from "../base/mesh-transport.ts";
+import type { Guide } from "../base/ports.ts";
 import { createKeyring } from "./keyring.ts";
 import { createTrust } from "./trust.ts";
 

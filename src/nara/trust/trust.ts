@@ -9,8 +9,7 @@
  * | stayed | a nara that was online for ten minutes |
  * | new | all others |
  */
-import type { Guide } from "../base/mesh-transport.ts";
-import type { Clock } from "../base/ports.ts";
+import type { Clock, Guide } from "../base/ports.ts";
 import { type TierOf, trustTiers } from "../base/tiers.ts";
 import type { Keyring } from "./keyring.ts";
 

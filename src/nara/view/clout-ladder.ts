@@ -3,9 +3,8 @@
  * nara. Guides are asked for their opinions, and those of all others are estimated.
  */
 
-import type { Guide } from "../base/mesh-transport.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
-import type { Clock } from "../base/ports.ts";
+import type { Clock, Guide } from "../base/ports.ts";
 import { waitAtMost } from "../base/retry.ts";
 import type { Texts } from "../base/texts.ts";
 import { describeEvent, mentionsOf, type SyncEvent } from "../events/sync-event.ts";

@@ -2,8 +2,9 @@
  * The inspector's responses about events, checkpoints, projections and online periods
  * (docs/reference/protocol/ui-and-api.md §b, `I/`).
  */
-import type { MeshResponse } from "../base/mesh-transport.ts";
+
 import { nsPerS } from "../base/nanoseconds.ts";
+import type { MeshResponse } from "../base/ports.ts";
 import { goFloat, goMap, goString } from "../codec/go-format.ts";
 import {
   actorOf,

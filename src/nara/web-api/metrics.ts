@@ -1,6 +1,6 @@
 /** `/metrics`, in Prometheus' text format. (docs/reference/protocol/ui-and-api.md §b) */
 
-import type { MeshResponse } from "../base/mesh-transport.ts";
+import type { MeshResponse } from "../base/ports.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { type ListedNara, listedNaras } from "./naras.ts";
 import type { WebApiParts, WebRoute } from "./route.ts";

@@ -3,7 +3,7 @@
  * with the key of this nara, in the same way as requests between naras (mesh/auth.ts). The
  * reference allows these requests to everybody (docs/reference/protocol/ui-and-api.md §d).
  */
-import type { MeshResponse } from "../base/mesh-transport.ts";
+import type { MeshResponse } from "../base/ports.ts";
 import { goString } from "../codec/go-format.ts";
 import { decodeGo, decodeGoStream, encodeGo, map, raw, struct, text } from "../codec/go-types.ts";
 import { fromUtf8 } from "../codec/utf8.ts";

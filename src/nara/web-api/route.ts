@@ -6,10 +6,9 @@
  */
 
 import type { DropReason } from "../base/drops.ts";
-import type { MeshHeaders, MeshResponse } from "../base/mesh-transport.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
 import type { Outcome } from "../base/outcome.ts";
-import type { Clock, Crypto } from "../base/ports.ts";
+import type { Clock, Crypto, MeshHeaders, MeshResponse } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { goFloat, goMap, goString } from "../codec/go-format.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";

@@ -12,8 +12,7 @@
  * | `owner.ts` | `/world/start`, `/api/stash/*` |
  * | `web-api.ts` | `/`, for health checks, and `/events`, if the HTTP server can stream |
  */
-import type { MeshHandler } from "../base/mesh-transport.ts";
-import type { Cancel } from "../base/ports.ts";
+import type { Cancel, MeshHandler } from "../base/ports.ts";
 import { goString } from "../codec/go-format.ts";
 import { describeEvent, type SyncEvent } from "../events/sync-event.ts";
 import {

@@ -2,10 +2,8 @@
  * Tells naras which other naras they can reach through the relay (docs/reference/tunnel.md §5): those that are
  * present, and those that have announced an address on the plaza.
  */
-
 import { LRUCache } from "lru-cache";
-import type { Guide, MeshHint } from "../../nara/base/mesh-transport.ts";
-import type { ErasedNaras, Plaza, PlazaFrame, Random } from "../../nara/base/ports.ts";
+import type { Guide, MeshHint, ErasedNaras, Plaza, PlazaFrame, Random } from "../../nara/base/ports.ts";
 import { shuffled } from "../../nara/base/random.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
@@ -21,6 +19,7 @@ import type { Homes } from "../plaza/villages.ts";
 import { insideDomain } from "./addresses.ts";
 import type { NameOwners } from "./names.ts";
 import type { NaraInVillage, PresentNaras } from "./present-naras.ts";
+import type { Announcements } from "./announcements.ts";
 
 /** What one nara can find out. */
 export interface Directory {

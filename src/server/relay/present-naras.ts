@@ -6,9 +6,8 @@
 
 import { randomUUID } from "node:crypto";
 import { LRUCache } from "lru-cache";
-import type { MeshHint } from "../../nara/base/mesh-transport.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
-import type { Clock, ErasedNaras } from "../../nara/base/ports.ts";
+import type { Clock, ErasedNaras, MeshHint } from "../../nara/base/ports.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { sourceHeader } from "../../nara/mesh/http.ts";

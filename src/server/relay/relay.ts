@@ -2,9 +2,9 @@
  * The relay: it gives naras that cannot be called an address on the mesh, and forwards their calls
  * (docs/reference/server.md, The mesh). This file puts its parts together.
  */
-import type { Guide, MeshTransport } from "../../nara/base/mesh-transport.ts";
+
 import { refuse } from "../../nara/base/outcome.ts";
-import type { Cancel } from "../../nara/base/ports.ts";
+import type { Cancel, Guide, MeshTransport } from "../../nara/base/ports.ts";
 import { meshPort } from "../../nara/mesh/protocol.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import type { Api } from "../api/api.ts";

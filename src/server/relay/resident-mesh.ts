@@ -12,9 +12,8 @@ import {
   toRequestHead,
 } from "../../adapters/mesh/tunnel-client.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
-import type { MeshSend, MeshTransport } from "../../nara/base/mesh-transport.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
-import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import type { Cancel, Clock, MeshSend, MeshTransport } from "../../nara/base/ports.ts";
 import { withDeadline } from "../../nara/mesh/ask.ts";
 import { createServing } from "../../nara/mesh/serving.ts";
 import type { Call } from "../../tunnel/tunnel.ts";

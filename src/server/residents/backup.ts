@@ -8,10 +8,9 @@
  */
 
 import { createHash } from "node:crypto";
-import type { Guide } from "../../nara/base/mesh-transport.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Outcome } from "../../nara/base/outcome.ts";
-import type { Clock, Log } from "../../nara/base/ports.ts";
+import type { Clock, Guide, Log } from "../../nara/base/ports.ts";
 import { decodeGo, encodeGo } from "../../nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import {

@@ -1,17 +1,7 @@
 /** Starts and stops the naras that live in the server. They are the same program as in a page. */
-
 import { isDeepStrictEqual } from "node:util";
-import { type Guide, type MeshTransport, noMesh } from "../../nara/base/mesh-transport.ts";
-import type {
-  Cancel,
-  Clock,
-  Crypto,
-  Log,
-  Plaza,
-  Ports,
-  Random,
-  Sharing,
-} from "../../nara/base/ports.ts";
+import type { Guide, MeshTransport, Cancel, Clock, Crypto, Log, Plaza, Ports, Random, Sharing } from "../../nara/base/ports.ts";
+import { noMesh } from "../../nara/base/mesh-transport.ts";
 import { type MemoryProfile, memoryProfile, minMemoryEvents } from "../../nara/identity/host.ts";
 import { createIdentity, type Identity, mintIdentity } from "../../nara/identity/identity.ts";
 import { villageResidentName } from "../../nara/identity/names.ts";

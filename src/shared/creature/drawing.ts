@@ -5,9 +5,9 @@
  * beyond it. The markup has no styles, filters or text, so that every renderer draws it alike, and
  * contains no string that came from outside.
  */
-import type { NaraLooks } from "../../nara/view/view.ts";
-import { parseHex } from "../oklch.ts";
-import { type CreatureColours, creatureColours } from "./colours.ts";
+import type { Aura, NaraLooks } from "../../nara/view/view.ts";
+import { clamp } from "../clamp.ts";
+import { hexToOklch, type Oklch, oklchToHex, parseHex } from "../oklch.ts";
 import { drawFace, expressionOf, type Mood } from "./face.ts";
 import { type Silhouette, silhouetteOf } from "./silhouette.ts";
 import { drawWorn } from "./worn.ts";
@@ -61,7 +61,7 @@ export function drawCreature(looks: CreatureLooks, choices: DrawingChoices = {})
   const eyeY = Math.round({ tall: -7, wide: 0, ring: 1, round: 0, cluster: 0 }[shape] + bias * 2);
   // The face of a ring stays inside its disc.
   const turned = hole > 0 ? 0.5 : halfWidth / 42;
-  const face = `<g transform="translate(${short(turnX * turned)} ${short(eyeY + turnY * turned)}) scale(1.12)">${drawFace(expression, eyeX, colours)}</g>`;
+  const face = `<g transform="translate(${short(turnX * turned)} ${short(eyeY + turnY * turned)}) scale(1.12)">${drawFace(expression, eyeX, colours.ink)}</g>`;
   const worn = `<g transform="translate(0 ${short(-top)}) rotate(-7)">${drawWorn(looks.trendEmoji ?? "")}</g>`;
   const { head, foot } = extentOf(silhouette, mood, stretch);
   const posture = `translate(0 ${foot}) scale(${short(stretch ** -0.6)} ${stretch}) translate(0 ${short(-bottom)}) rotate(${tilt})`;
@@ -158,3 +158,80 @@ const drawSnore = (x: number, y: number, { shade }: CreatureColours): string =>
   `<path transform="translate(${short(x)} ${short(y)})" d="M0 0h5l-5 6h5M9-14h8l-8 9h8" fill="none" stroke="${shade}" stroke-width="1.9" stroke-linecap="round" stroke-linejoin="round"/>`;
 
 const short = (number: number): number => Math.round(number * 100) / 100;
+
+/** Each is `#rrggbb`. */
+export interface CreatureColours {
+  readonly light: string;
+  readonly body: string;
+  readonly shade: string;
+  readonly outline: string;
+  /** The disc of a ring. */
+  readonly pale: string;
+  /** The eyes. */
+  readonly ink: string;
+  readonly fog: Aura;
+}
+
+/** For a colour that is no `#rrggbb`. */
+const unknownAura: Oklch = { l: 0.6, c: 0.02, h: 290 };
+const goldHue = 98;
+
+/**
+ * The colours of a creature. The hues are those of its aura, as in the reference. Lightness and chroma
+ * are ours: no creature is brown or grey, and each stands out by day and by night (drawing.test.ts).
+ */
+export function creatureColours({
+  aura,
+  personality,
+}: Pick<NaraLooks, "aura" | "personality">): CreatureColours {
+  const base = hexToOklch(aura.primary) ?? unknownAura;
+  const h = base.h - 10 + 0.24 * clamp(personality.agreeableness, 0, 100);
+  const warmth = warmthOf(h);
+  const l = clamp(base.l + 0.22, 0.73, 0.77) * (1 - warmth) + 0.85 * warmth;
+  const c = clamp(base.c * 1.1, 0.135 + 0.015 * warmth, 0.2);
+  // The shade of yellow is orange, and that of yellowish green is green.
+  const shadeHue = h + (h < 108 ? -24 : 20) * warmth;
+  return {
+    light: oklchToHex({ l: l + 0.11 - 0.02 * warmth, c: c * 0.62, h: h + 6 }),
+    body: oklchToHex({ l, c, h }),
+    shade: oklchToHex({ l: l - 0.1, c: c * 1.05, h: shadeHue }),
+    outline: oklchToHex({ l: 0.54 + 0.07 * warmth, c: c * 1.05, h: shadeHue }),
+    pale: oklchToHex({ l: 0.96, c: 0.035, h }),
+    ink: oklchToHex({ l: 0.25, c: 0.06, h }),
+    fog: { primary: fogOf(aura.primary), secondary: fogOf(aura.secondary) },
+  };
+}
+
+/** From 0 to 1. Orange and yellow turn brown if they are dark or dull, so they must be lighter. */
+const warmthOf = (hue: number): number => clamp(1.5 - Math.abs(hue - goldHue) / 30, 0, 1);
+
+/** One colour of an aura, as the page shows it. */
+export function fogOf(auraColour: string): string {
+  const { h } = hexToOklch(auraColour) ?? unknownAura;
+  return oklchToHex({ l: 0.76 + 0.09 * warmthOf(h), c: 0.17, h });
+}
+
+/** The hue, in degrees of OKLCH, at which each name ends. */
+const hueEnds = {
+  rose: 18,
+  coral: 42,
+  orange: 70,
+  gold: 100,
+  lime: 134,
+  green: 158,
+  mint: 182,
+  turquoise: 212,
+  sky: 244,
+  blue: 276,
+  violet: 306,
+  orchid: 334,
+  pink: 360,
+};
+
+export type HueName = keyof typeof hueEnds;
+
+/** The key of the word for one colour of an aura. */
+export function hueNameOf(auraColour: string): HueName {
+  const { h } = hexToOklch(auraColour) ?? unknownAura;
+  return (Object.keys(hueEnds) as HueName[]).find((name) => h < hueEnds[name]) ?? "pink";
+}

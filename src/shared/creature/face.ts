@@ -3,7 +3,6 @@
  * Each of the four tempers does it in its own way.
  */
 import type { Personality } from "../../nara/view/view.ts";
-import type { CreatureColours } from "./colours.ts";
 
 export type Temper = "calm" | "shy" | "proud" | "lively";
 
@@ -130,7 +129,7 @@ export const expressionOf = (mood: Mood, personality: Personality): Expression =
  *
  * @param eyeX half the distance between the eyes
  */
-export function drawFace(expression: Expression, eyeX: number, { ink }: CreatureColours): string {
+export function drawFace(expression: Expression, eyeX: number, ink: string): string {
   const { eyes, blush = 0, drop } = expression;
   const pair = (typeof eyes === "string" ? [eyes, eyes] : eyes).map((shape, at) => {
     const side = at === 0 ? -1 : 1;

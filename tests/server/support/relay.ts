@@ -11,7 +11,7 @@ import { createSystemClock } from "../../../src/adapters/clock.ts";
 import { createNobleCrypto } from "../../../src/adapters/crypto/noble-crypto.ts";
 import { createTunnelClient } from "../../../src/adapters/mesh/tunnel-client.ts";
 import { createSystemRandom } from "../../../src/adapters/random.ts";
-import type { MeshHandler, MeshRequest } from "../../../src/nara/base/mesh-transport.ts";
+import type { MeshHandler, MeshRequest } from "../../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../../src/nara/codec/base64.ts";
 import { heyThereTopic } from "../../../src/nara/events/presence.ts";
 import {

@@ -1,4 +1,4 @@
-import type { Guide } from "../../../src/nara/base/mesh-transport.ts";
+import type { Guide } from "../../../src/nara/base/ports.ts";
 import { reportedPresence } from "../../../src/nara/life/reports.ts";
 import { chainOf } from "../../../src/nara/view/details.ts";
 import { scenario } from "../scenario.ts";

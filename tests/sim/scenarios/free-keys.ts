@@ -1,5 +1,5 @@
-import type { Guide } from "../../../src/nara/base/mesh-transport.ts";
 import { secondsOf } from "../../../src/nara/base/nanoseconds.ts";
+import type { Guide } from "../../../src/nara/base/ports.ts";
 import { voterTolerance } from "../../../src/nara/events/checkpoint.ts";
 import { latestCheckpointOf } from "../../../src/nara/ledger/queries.ts";
 import type { Life } from "../../../src/nara/life/lives.ts";

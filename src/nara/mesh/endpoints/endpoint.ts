@@ -1,9 +1,16 @@
 /** An endpoint answers one kind of request from peers. */
 
 import type { DropReason } from "../../base/drops.ts";
-import type { MeshRequest, MeshResponse } from "../../base/mesh-transport.ts";
 import type { Outcome } from "../../base/outcome.ts";
-import type { Clock, Crypto, KeyPair, Ports, Random } from "../../base/ports.ts";
+import type {
+  Clock,
+  Crypto,
+  KeyPair,
+  MeshRequest,
+  MeshResponse,
+  Ports,
+  Random,
+} from "../../base/ports.ts";
 import { waitAtMost } from "../../base/retry.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
 import type { Ledger } from "../../ledger/ledger-types.ts";

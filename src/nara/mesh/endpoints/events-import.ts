@@ -5,10 +5,9 @@
 import { BoundedMap } from "../../base/bounded-map.ts";
 import { isSuspicious } from "../../base/drops.ts";
 import { maxBatchBytes, maxFrameBytes } from "../../base/limits.ts";
-import type { MeshResponse } from "../../base/mesh-transport.ts";
 import { nsOfS } from "../../base/nanoseconds.ts";
 import { accept, type Outcome } from "../../base/outcome.ts";
-import type { SignatureClaim } from "../../base/ports.ts";
+import type { MeshResponse, SignatureClaim } from "../../base/ports.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { base64ErrorIndex, encodeBase64 } from "../../codec/base64.ts";
 import { goDuration } from "../../codec/go-time.ts";

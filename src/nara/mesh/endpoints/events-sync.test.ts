@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from "vitest";
-import type { MeshResponse } from "../../base/mesh-transport.ts";
+import type { MeshResponse } from "../../base/ports.ts";
 import { utf8 } from "../../codec/utf8.ts";
 import { newSyncEvent } from "../../events/sync-event.ts";
 import { createLedger, type Ledger } from "../../ledger/ledger.ts";

@@ -1,8 +1,7 @@
 /** The endpoints from which peers fetch history, and their response cache. */
 
 import { maxFrameBytes } from "../../base/limits.ts";
-import type { MeshResponse } from "../../base/mesh-transport.ts";
-import type { Clock } from "../../base/ports.ts";
+import type { Clock, MeshResponse } from "../../base/ports.ts";
 import { bool, encodeGo, int64, list, raw, struct, text } from "../../codec/go-types.ts";
 import type { Ledger } from "../../ledger/ledger-types.ts";
 import { eventsForRequest } from "../../sync/shareable-events.ts";

@@ -1,6 +1,6 @@
 /** The unauthenticated endpoints that describe a nara: its key, its address and its coordinates. */
 
-import type { MeshResponse } from "../../base/mesh-transport.ts";
+import type { MeshResponse } from "../../base/ports.ts";
 import { float64, int64, omitEmpty, pointer, struct, text } from "../../codec/go-types.ts";
 import {
   emptyAnswer,

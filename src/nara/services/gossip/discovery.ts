@@ -4,9 +4,9 @@
  * exchanges a zine with each nara that answers with the expected key, and then knows it.
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §1, Discovery; docs/reference/differences.md, HTTP between naras)
  */
-import type { MeshHint } from "../../base/mesh-transport.ts";
+
 import type { Outcome } from "../../base/outcome.ts";
-import type { Cancel } from "../../base/ports.ts";
+import type { Cancel, MeshHint } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
 import { seen } from "../../events/presence.ts";
 import { isValidPeerName } from "../../identity/names.ts";

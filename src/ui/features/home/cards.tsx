@@ -1,7 +1,7 @@
 /** The cards on Home with my nara's aura and clout, and the sheet that explains the aura. */
 import { For } from "solid-js";
 import { withSign } from "../../../locales/formats.ts";
-import { fogOf, hueNameOf } from "../../../shared/creature/colours.ts";
+import { fogOf, hueNameOf } from "../../../shared/creature/drawing.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature.tsx";

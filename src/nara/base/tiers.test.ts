@@ -1,14 +1,12 @@
 import { expect, test } from "vitest";
-import { createFairStore } from "./fair-store.ts";
-import type { TrustTier } from "./tiers.ts";
+import { createTieredStore, type TrustTier } from "./tiers.ts";
 
-/** A store with 20 places. The owner of "bob 3" is bob, and the value of an entry is its tier. */
+/** A store with 20 places. The value of an entry is its tier. */
 function smallStore() {
   const evicted: string[] = [];
-  const store = createFairStore<TrustTier>({
+  const store = createTieredStore<TrustTier>({
     max: 20,
     tierOf: (_, tier) => tier,
-    ownerOf: (key) => key.split(" ")[0] ?? "",
     onEvicted: (key) => void evicted.push(key),
   });
   const add = (count: number, prefix: string, tier: TrustTier): void => {
@@ -25,15 +23,12 @@ test("a flood of new owners displaces only newcomers", () => {
   expect(evicted).toEqual(Array.from({ length: 90 }, (_, at) => `flood-${at}`));
 });
 
-test("the owner with most entries loses one first", () => {
-  const { store, add } = smallStore();
-  add(2, "visitor ", "new");
-  add(100, "mallory ", "new");
-  expect(["visitor 0", "visitor 1", "mallory 99"].map(store.get)).toEqual(["new", "new", "new"]);
-});
-
 test("of naras that have stayed, those with the least time online go first, whenever they came", () => {
-  const store = createFairStore<number>({ max: 3, tierOf: () => "stayed", onlineMsOf: (ms) => ms });
+  const store = createTieredStore<number>({
+    max: 3,
+    tierOf: () => "stayed",
+    onlineMsOf: (ms) => ms,
+  });
   for (const [name, ms] of Object.entries({ first: 20, brief: 10, regular: 30, last: 10 }))
     store.set(name, ms);
   expect([...store.entries()].map(([name]) => name)).toEqual(["first", "regular", "last"]);
