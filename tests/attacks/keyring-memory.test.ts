@@ -17,10 +17,9 @@ test("a keyring keeps no long id, whether it is pinned or only claimed", () => {
   expect(conflicts).toEqual([{ name: alice.name, times: 1 }]);
 });
 
-test("introduced names and their ids stay within the capacity of the keyring", () => {
+test("invented names and their ids stay within the capacity of the keyring", () => {
   const keyring = createKeyring(alice, () => 0);
   for (let index = 0; index < 2 * maxPins; index++) {
-    keyring.pinIntroduced(`key-${index}`, `key ${index}`);
     keyring.pin(`key-${index}`, `id-${index}`, `key ${index}`, false);
   }
   expect(keyring.size).toBeLessThanOrEqual(maxPins);

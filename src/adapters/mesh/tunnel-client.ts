@@ -16,9 +16,9 @@ import { directoryTarget, isMailNotification, keptChauPath, maxDirectoryBytes, o
 import { type Call, type CallResponse, type CallResult, createTunnel, type Tunnel, tunnelLimits } from "../../tunnel/tunnel.ts";
 import { createTunnelApi } from "./tunnel-api.ts";
 import { toCallResponse, toMeshRequest, toMeshResult, toRequestHead } from "../../tunnel/mesh-messages.ts";
+import { backoffMs } from "../../nara/base/retry.ts";
 
-const firstRetryMs = 1_000;
-const longestRetryMs = 60_000;
+const backoff = { firstMs: 1000, maxMs: 60_000 };
 /** The same as for every request over the mesh (docs/reference/protocol/mesh-runtime-checkpoints.md §1). */
 const relayTimeoutMs = 5000;
 /** What a running handler counts besides the body of its request. */
@@ -125,11 +125,9 @@ export function createTunnelClient(
         if (isStopped || reason === erasedReason) return;
         // Two browsers with the same soul close each other's tunnels. Longer pauses prevent that
         // this happens every second.
-        if (clock.monotonicMs() - openedAtMs >= longestRetryMs) failures = 0;
+        if (clock.monotonicMs() - openedAtMs >= backoff.maxMs) failures = 0;
         openedAtMs = Number.POSITIVE_INFINITY;
-        const waitMs = Math.min(longestRetryMs, firstRetryMs * 2 ** failures);
-        failures = Math.min(failures + 1, 10);
-        stopRetry = clock.after(waitMs * (0.5 + random.fraction() / 2), attempt);
+        stopRetry = clock.after(backoffMs(backoff, failures++, random), attempt);
       },
     });
   };

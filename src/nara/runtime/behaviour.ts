@@ -129,7 +129,7 @@ export interface Behaviour<Payload = unknown> {
   readonly plaza: PlazaTopic<Payload> | undefined;
   readonly emit: readonly EmitStage[];
   readonly receive: readonly ReceiveStage[];
-  /** If a peer is unreachable, the message is sent again after 2.5, 8 and 30 s. */
+  /** If a peer is unreachable, the message is retried with exponential backoff. */
   readonly isRetried: boolean;
   /** If a peer has no address, messages of this kind go to it over the plaza. */
   readonly alsoOverPlaza: boolean;
@@ -202,7 +202,7 @@ export interface StageTools {
   readonly clock: Pick<Clock, "nowNs">;
   readonly keyring: Keyring;
   /** Ids of the messages that were verified and accepted before. */
-  readonly verifiedIds: { has(id: string): boolean; add(id: string): void };
+  readonly verifiedIds: Map<string, true>;
   /** @param aheadMs time of arrival by this clock, minus the time at which the author sent it */
   noteSkew(author: string, aheadMs: number): void;
   /**

@@ -2,6 +2,7 @@
 
 import { accept, errorMessage, type Outcome, refuse } from "../base/outcome.ts";
 import type { Cancel, Clock, KeyPair } from "../base/ports.ts";
+import { retry } from "../base/retry.ts";
 import { utf8 } from "../codec/utf8.ts";
 import {
   type EventKindName,
@@ -62,10 +63,10 @@ export interface EmitterDeps {
 export type Emitter = Pick<ServiceContext, "emit" | "sign" | "publish" | "call">;
 
 /**
- * Delays before a refused message is sent again. In this time, a nara that has just started receives
+ * A refused message is retried for 37.5 s. In this time, a nara that has just started receives
  * the howdys and newspapers that contain the keys of others.
  */
-const retryDelaysMs = [2500, 8000, 30_000];
+const sendBackoff = { firstMs: 2500, maxRetries: 4 };
 
 export function createEmitter(deps: EmitterDeps): Emitter {
   const { me, keyPair, clock, registry, calls, connection, mesh, log, isReadOnly } = deps;
@@ -78,14 +79,16 @@ export function createEmitter(deps: EmitterDeps): Emitter {
       const text = envelope.encode(message);
       const hasNoAddress = alsoOverPlaza && mesh.peers.addressesOf(message.to).length === 0;
       if (hasNoAddress && tools.publish(peerTopic(message.to), text, 0)) return;
-      const send = async ([delayMs, ...laterMs]: readonly number[]): Promise<void> => {
-        const why = await mesh.client.sendMessage(message.toId, text, message.to);
+      let why: string | undefined;
+      const send = async (): Promise<boolean> => {
+        why = await mesh.client.sendMessage(message.toId, text, message.to);
+        return why === undefined;
+      };
+      void (isRetried ? retry(send, { ...sendBackoff, clock }) : send()).then(() => {
         if (why === undefined) return;
-        if (delayMs !== undefined) return void clock.after(delayMs, () => void send(laterMs));
         if (isRetried) log.warn(`${message.kind} did not reach ${message.to}: ${why}`);
         calls.cancel(callId(message.id, message.to), { type: "not-sent", why });
-      };
-      void send(isRetried ? retryDelaysMs : []);
+      });
     },
     deliver: (message) => deps.messageHandlers.deliver(message.kind, message),
   };

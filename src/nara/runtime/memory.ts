@@ -2,7 +2,7 @@
  * What a nara knows about others: their keys, their events, and what it derives from them. The receiver
  * and the emitter write to it. Services and the view read it.
  */
-import { setNewest } from "../base/bounded-map.ts";
+import { BoundedMap } from "../base/bounded-map.ts";
 import { createDropCounters, type DropReason } from "../base/drops.ts";
 import { createListeners, type ErrorLog, isolated } from "../base/listeners.ts";
 import type { Cancel, Ports } from "../base/ports.ts";
@@ -117,11 +117,10 @@ const maxSkewAuthors = 50;
  * single clock decides.
  */
 export function createClockSkew() {
-  const aheadMsByAuthor = new Map<string, number>();
+  const aheadMsByAuthor = new BoundedMap<string, number>(maxSkewAuthors);
   return {
     /** @param aheadMs time of arrival by this clock, minus the time at which the author sent it */
-    note: (author: string, aheadMs: number): void =>
-      setNewest(aheadMsByAuthor, author, aheadMs, maxSkewAuthors),
+    note: (author: string, aheadMs: number): void => aheadMsByAuthor.set(author, aheadMs),
     /** How far this clock is ahead, including the latency; null if nothing was received. */
     medianMs(): number | null {
       const sorted = [...aheadMsByAuthor.values()].sort((a, b) => a - b);

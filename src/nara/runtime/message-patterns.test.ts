@@ -31,7 +31,7 @@ test("a service that lists a request can send its answer", async () => {
 
 test.for([
   { isRetried: false, tries: 1, logLines: 0 },
-  { isRetried: true, tries: 4, logLines: 1 },
+  { isRetried: true, tries: 5, logLines: 1 },
 ] as const)(
   "an unreachable peer if isRetried is $isRetried",
   async ({ isRetried, ...expected }) => {

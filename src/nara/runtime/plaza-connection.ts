@@ -4,16 +4,8 @@
  * plaza-mqtt, "MQTT Reconnect Loop")
  */
 import { msOf } from "../base/nanoseconds.ts";
-import type {
-  Cancel,
-  Clock,
-  Plaza,
-  PlazaClosed,
-  PlazaFrame,
-  PlazaLink,
-  PlazaQos,
-  Random,
-} from "../base/ports.ts";
+import type { Cancel, Clock, Plaza, PlazaClosed, PlazaFrame, PlazaLink, PlazaQos, Random } from "../base/ports.ts";
+import { retry } from "../base/retry.ts";
 
 export type PlazaView =
   | { readonly state: "connecting"; readonly address: string; readonly attempt: number }
@@ -28,11 +20,8 @@ export type PlazaView =
 
 /** Pause before a new connection: a whole number of seconds from 5 to 34 (presence-and-life §1). */
 const reconnectPauseS = { least: 5, choices: 30 };
-/**
- * Pauses before a subscription is tried again. After three failures, it is given up
- * (presence-and-life §1).
- */
-const subscribePausesMs = [1000, 2000];
+/** A subscription is given up after three failures (presence-and-life §1). */
+const subscribeBackoff = { firstMs: 1000, maxRetries: 2 };
 
 export type PlazaConnection = ReturnType<typeof createPlazaConnection>;
 
@@ -67,24 +56,16 @@ export function createPlazaConnection(deps: PlazaConnectionDeps) {
     state = next;
     deps.onState(next);
   };
-  const pause = (ms: number): Promise<void> =>
-    new Promise((resolve) => {
-      clock.after(ms, resolve);
-    });
 
   const subscribe = async (
     current: PlazaLink,
     ownGeneration: number,
     filter: string,
   ): Promise<void> => {
-    let subscribed = await current.subscribe(filter);
-    for (const ms of subscribePausesMs) {
-      if (subscribed || generation !== ownGeneration) break;
-      await pause(ms);
-      if (generation !== ownGeneration) return;
-      subscribed = await current.subscribe(filter);
-    }
-    if (!subscribed && generation === ownGeneration) deps.onSubscribeRefused(filter);
+    const isCancelled = (): boolean => generation !== ownGeneration;
+    const options = { ...subscribeBackoff, clock, isCancelled };
+    const isSubscribed = await retry(() => current.subscribe(filter), options);
+    if (!isSubscribed && !isCancelled()) deps.onSubscribeRefused(filter);
   };
 
   const connect = (): void => {

@@ -13,7 +13,7 @@
  * Lists of events, such as zines, are decoded by the mesh and join this path at the intake.
  */
 
-import { createBoundedSet } from "../base/bounded-map.ts";
+import { BoundedMap } from "../base/bounded-map.ts";
 import type { DropReason } from "../base/drops.ts";
 import { maxFrameBytes } from "../base/limits.ts";
 import {
@@ -67,7 +67,7 @@ export interface ReceiverDeps {
 }
 
 /** Verified ids that are remembered to detect duplicates, besides those in the ledger. */
-const maxVerifiedIds = 50_000;
+const maxVerifiedIds = 30_000;
 /** Authors whose rate is limited at the same time. */
 const maxRateKeys = 5000;
 /** Length of the part that a `Preview` gets. It contains two names of 252 bytes each. */
@@ -80,7 +80,7 @@ export function createReceiver(deps: ReceiverDeps) {
   const { tierOf } = memory.trust;
   const noteSkew = memory.clockSkew.note;
   const previews = new Map<string, Preview>();
-  const verifiedIds = createBoundedSet(maxVerifiedIds);
+  const verifiedIds = new BoundedMap<string, true>(maxVerifiedIds);
   const countMessage = createRateLimit(clock, maxRateKeys);
   const verifier = createBatchVerifier(crypto);
   const tools: StageTools = {
@@ -212,7 +212,7 @@ export function createReceiver(deps: ReceiverDeps) {
       if (!tools.isWithinRate(`${kind} ${author}`, plaza.perMinute, event.tsNs))
         return "rate_limited";
       if (verifiedIds.has(event.id)) return "duplicate";
-      verifiedIds.add(event.id);
+      verifiedIds.set(event.id, true);
       return undefined;
     };
     const storeAndDispatch = intake.begin(event, { path: "plaza" }, deduplicate);

@@ -114,7 +114,7 @@ export const once: ReceiveStage = {
     tools.verifiedIds.has(message.id) ? drop("duplicate") : proceed,
   run({ message, tools }) {
     if (tools.verifiedIds.has(message.id)) return drop("duplicate");
-    tools.verifiedIds.add(message.id);
+    tools.verifiedIds.set(message.id, true);
     return proceed;
   },
 };

@@ -193,11 +193,10 @@ test("the limit applies to each subject, and starts again after the window", () 
 });
 
 test("only a limited number of subjects is remembered, the latest ones", () => {
-  const counted = new Map<string, readonly number[]>();
-  const limiter = createSubjectLimiter(limits, counted);
+  const limiter = createSubjectLimiter(limits);
   limiter.allow("bob", 0);
   limiter.allow("bob", 0);
   for (let index = 0; index < 1000; index++) limiter.allow(`ghost-${index}`, 0);
-  expect(counted.size).toBe(3);
+  expect([1, 2].map(() => limiter.allow("ghost-999", 0))).toEqual([true, false]);
   expect(limiter.allow("bob", 0)).toBe(true);
 });

@@ -4,21 +4,13 @@
  * asks what is believed about a life. Long lists are divided into slices.
  * While the signatures of one slice are verified, the next one is prepared.
  */
-import { createBoundedMap, createBoundedSet, setNewest } from "../base/bounded-map.ts";
+import { BoundedMap } from "../base/bounded-map.ts";
 import type { DropReason, Refusal } from "../base/drops.ts";
 import { maxBatchEvents } from "../base/limits.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
 import { type Clock, type ErasedNaras, noSharing, type Sharing } from "../base/ports.ts";
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
-import {
-  bringsKey,
-  type EventKindName,
-  kindOf,
-  mentionsOf,
-  namesIn,
-  type SyncEvent,
-  type SyncEventOf,
-} from "../events/sync-event.ts";
+import { bringsKey, type EventKindName, kindOf, mentionsOf, namesIn, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
 import type { AddOptions, AddRefusal, Ledger } from "../ledger/ledger-types.ts";
 import type { Lives } from "../life/lives.ts";
@@ -33,7 +25,7 @@ export interface IntakeDeps {
   readonly erasures?: Pick<ErasedNaras, "has"> | undefined;
   /** The name of this nara. */
   readonly me: string;
-  readonly keyring: Pick<Keyring, "keyOf" | "claimId" | "confirm" | "pin" | "pinIntroduced">;
+  readonly keyring: Pick<Keyring, "keyOf" | "claimId" | "confirm" | "pin">;
   readonly personality: Personality;
   /** Default: the owner does not see teases that the personality ignores. */
   readonly ignoredTeases?: IgnoredTeases;
@@ -105,9 +97,9 @@ const sliceLength = 256;
 /** Number of events that are added without a pause. Services may need a millisecond for each. */
 const addedAtOnce = 32;
 /** Zines contain the events of five minutes (events-and-ledger §7), and this is more. */
-const maxSecondHand = 20_000;
-/** The page can show how each of the latest events has arrived: at least half this many. */
-const maxArrivals = 10_000;
+const maxSecondHand = 12_000;
+/** The page can show how each of this many latest events has arrived. */
+const maxArrivals = 6000;
 
 export function createIntake(deps: IntakeDeps): Intake {
   const {
@@ -122,8 +114,8 @@ export function createIntake(deps: IntakeDeps): Intake {
     sharing = noSharing,
   } = deps;
   const limiter = createSubjectLimiter(observationLimits);
-  const secondHand = createBoundedSet(maxSecondHand);
-  const arrivals = createBoundedMap<IntakeSource>(maxArrivals);
+  const secondHand = new BoundedMap<string, true>(maxSecondHand);
+  const arrivals = new BoundedMap<string, IntakeSource>(maxArrivals);
   const rules = new Map<string, (event: never, source: IntakeSource) => DropReason | undefined>();
   const isTrusted = (name: string): boolean => isTrustedTier(deps.tierOf(name));
 
@@ -164,11 +156,8 @@ export function createIntake(deps: IntakeDeps): Intake {
       return undefined;
     }
     if (!bringsKey(event)) return keyring.confirm(emitter, signedWith) ? undefined : "key_conflict";
-    const isPassedOn = "from" in source && source.from !== emitter && source.from !== deps.me;
     // The id is only claimed, because nobody signed it.
-    const verdict = isPassedOn
-      ? keyring.pinIntroduced(emitter, signedWith, source.from)
-      : keyring.pin(emitter, "", signedWith);
+    const verdict = keyring.pin(emitter, "", signedWith);
     if (verdict !== "pinned" && verdict !== "known") return verdict;
     keyring.claimId(claimedId, emitter);
     return undefined;
@@ -243,7 +232,7 @@ export function createIntake(deps: IntakeDeps): Intake {
     const outcome = ledger.add(event, options);
     if (!outcome.ok) return outcome.refusal satisfies AddRefusal;
     arrivals.set(event.id, source);
-    if ("from" in source && source.from !== event.emitter) secondHand.add(event.id);
+    if ("from" in source && source.from !== event.emitter) secondHand.set(event.id, true);
     // Anybody who passes the event on could have changed the id.
     const claimedId = judged.proof === "proven" && source.path === "plaza" ? judged.claimedId : "";
     deps.onTaken?.({ event, source, claimedId });
@@ -253,8 +242,8 @@ export function createIntake(deps: IntakeDeps): Intake {
   return {
     whyNotWanted,
     refuseFalse: ({ kind }, rule) => void rules.set(kind, rule),
-    arrivalOf: arrivals.get,
-    isSecondHand: secondHand.has,
+    arrivalOf: (id) => arrivals.get(id),
+    isSecondHand: (id) => secondHand.has(id),
     begin(event, source, whyRefused) {
       // An earlier event that still waits may contain the key. Checkpoints have no author.
       const lacksKey =
@@ -357,7 +346,7 @@ export const observationLimits: SubjectLimits = { events: 10, windowS: 300, subj
  */
 export function createSubjectLimiter(
   { events, windowS, subjects }: SubjectLimits,
-  counted = new Map<string, readonly number[]>(),
+  counted: Map<string, readonly number[]> = new BoundedMap(subjects),
 ) {
   return {
     /**
@@ -368,7 +357,7 @@ export function createSubjectLimiter(
       // Later events count too. Otherwise a sender could avoid the limit with old dates.
       const within = (counted.get(subject) ?? []).filter((earlierS) => earlierS >= tS - windowS);
       if (within.length >= events) return false;
-      setNewest(counted, subject, [...within, tS], subjects);
+      counted.set(subject, [...within, tS]);
       return true;
     },
   };
@@ -384,7 +373,7 @@ export type IgnoredTeases = ReturnType<typeof createIgnoredTeases>;
 const maxTeases = 200;
 
 export function createIgnoredTeases(me: string, onAdd: (tease: SyncEvent) => void = () => {}) {
-  const teases = new Map<string, SyncEvent>();
+  const teases = new BoundedMap<string, SyncEvent>(maxTeases);
   return {
     /** Whether the event is a tease of or by this nara. */
     isWanted: ({ kind, payload }: SyncEvent): boolean =>
@@ -393,7 +382,7 @@ export function createIgnoredTeases(me: string, onAdd: (tease: SyncEvent) => voi
       (payload.target === me || payload.actor === me),
     /** @param event proven, and wanted */
     add(event: SyncEvent): void {
-      setNewest(teases, event.id, event, maxTeases);
+      teases.set(event.id, event);
       onAdd(event);
     },
     get: (id: string): SyncEvent | undefined => teases.get(id),

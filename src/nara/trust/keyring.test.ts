@@ -133,13 +133,6 @@ test("the callback is called for every conflict", () => {
   expect(conflicts).toEqual(["alice 1", "alice 2"]);
 });
 
-test("an introduced key cannot replace a proven one", () => {
-  const keyring = createKeyring(me, () => 0);
-  keyring.pinIntroduced("carol", "key-c");
-  expect(keyring.pinIntroduced("carol", "another-key")).toBe("key_conflict");
-  expect(keyring.keyOf("carol")).toBe("key-c");
-});
-
 test("a name that nobody has proved belongs to the key of the latest newspaper", () => {
   const keyring = createKeyring(me, () => 0);
   const nameIsSigned = false;

@@ -55,12 +55,6 @@ export interface Keyring {
    * takes two minutes at most
    */
   pin(name: string, id: string, publicKey: string, nameIsSigned?: boolean): PinVerdict;
-  /**
-   * Pins a key that another nara has passed on.
-   *
-   * @param nameIsSigned false if only an answer to `/ping` has named the key. See `pin`
-   */
-  pinIntroduced(name: string, publicKey: string, nameIsSigned?: boolean): PinVerdict;
   /** Pins a key that the own server names, also if the name has another one. The name of this nara keeps its key. */
   pinFromServer(owner: IdOwner): void;
   /**
@@ -246,13 +240,6 @@ export function createKeyring(
       if (earlier !== undefined) earlier.id = "";
       pin.id = id;
       nameOfId.set(id, name);
-      return verdict;
-    },
-    pinIntroduced(name, publicKey, nameIsSigned = true) {
-      const verdict = judge(name, "", publicKey);
-      if (verdict === "key_conflict") noteConflict(name);
-      else giveKey(name, publicKey);
-      if (nameIsSigned) confirm(name, publicKey);
       return verdict;
     },
     pinFromServer({ name, publicKey }) {

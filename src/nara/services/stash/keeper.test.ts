@@ -50,12 +50,12 @@ test("a note is sent back once, 100 to 599 ms after its owner has returned", asy
   expect(JSON.parse(mock.sent[0]?.text ?? "").payload).toMatchObject({ found: true, stored_at: 1 });
 });
 
-test("after a refusal, the note is sent again after 2.5, 8 and 30 s", async () => {
+test("after a refusal, the note is sent again four times, with exponential backoff", async () => {
   const { mock, bob, triesMs, returns } = scene(Number.POSITIVE_INFINITY);
   returns.push(bob.name);
   await mock.clock.advance(600_000);
   const [first = 0, ...later] = triesMs;
-  expect(later.map((atMs) => atMs - first)).toEqual([2500, 10_500, 40_500]);
+  expect(later.map((atMs) => atMs - first)).toEqual([2500, 7500, 17_500, 37_500]);
 });
 
 test("after the owner has accepted the note, it is not sent again until the owner returns again", async () => {
