@@ -3,20 +3,62 @@
  * mesh. When the tunnel is lost, it reconnects, and the relay keeps the address for a while.
  */
 import { createListeners } from "../../nara/base/listeners.ts";
-import type { Guide, MeshHandler, MeshTransport, Cancel, Clock, Random } from "../../nara/base/ports.ts";
-import type { MeshFailure, MeshHeaders, MeshRequest, MeshResponse } from "../../nara/base/mesh-transport.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import type {
+  Cancel,
+  Clock,
+  Guide,
+  MeshFailure,
+  MeshHandler,
+  MeshHeaders,
+  MeshRequest,
+  MeshResponse,
+  MeshTransport,
+  Random,
+} from "../../nara/base/ports.ts";
+import { backoffMs } from "../../nara/base/retry.ts";
 import type { ServerApi } from "../../nara/base/server-api.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { createServing } from "../../nara/mesh/serving.ts";
-import { type CancelReason, fromFieldText, type HeadFields, type RequestHead, toFieldText } from "../../tunnel/frames.ts";
-import { answerChallenge, displacedReason, erasedReason, firstVillage, noMeshReason, otherVersionReason, readWelcome, type TunnelIdentity, tunnelProtocol, type VillageWish, type Welcome } from "../../tunnel/handshake.ts";
-import { directoryTarget, isMailNotification, keptChauPath, maxDirectoryBytes, ownersTarget, readDirectory, relayAuthority } from "../../tunnel/relay-requests.ts";
-import { type Call, type CallResponse, type CallResult, createTunnel, type Tunnel, tunnelLimits } from "../../tunnel/tunnel.ts";
+import {
+  type CancelReason,
+  fromFieldText,
+  type HeadFields,
+  type RequestHead,
+  toFieldText,
+} from "../../tunnel/frames.ts";
+import {
+  answerChallenge,
+  displacedReason,
+  erasedReason,
+  firstVillage,
+  noMeshReason,
+  otherVersionReason,
+  readWelcome,
+  type TunnelIdentity,
+  tunnelProtocol,
+  type VillageWish,
+  type Welcome,
+} from "../../tunnel/handshake.ts";
+import {
+  directoryTarget,
+  isMailNotification,
+  keptChauPath,
+  maxDirectoryBytes,
+  ownersTarget,
+  readDirectory,
+  relayAuthority,
+} from "../../tunnel/relay-requests.ts";
+import {
+  type Call,
+  type CallResponse,
+  type CallResult,
+  createTunnel,
+  type Tunnel,
+  tunnelLimits,
+} from "../../tunnel/tunnel.ts";
 import { createTunnelApi } from "./tunnel-api.ts";
-import { toCallResponse, toMeshRequest, toMeshResult, toRequestHead } from "../../tunnel/mesh-messages.ts";
-import { backoffMs } from "../../nara/base/retry.ts";
 
 const backoff = { firstMs: 1000, maxMs: 60_000 };
 /** The same as for every request over the mesh (docs/reference/protocol/mesh-runtime-checkpoints.md §1). */

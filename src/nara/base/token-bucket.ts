@@ -56,15 +56,13 @@ export class TokenBucket {
 export function createRateLimit(
   clock: Pick<Clock, "monotonicMs">,
   maxKeys: number,
-): (key: string, countPerMinute: number, cost?: number) => boolean {
+): (key: string, countPerMinute: number) => boolean {
   const buckets = new BoundedMap<string, TokenBucket>(maxKeys);
-  return (key, countPerMinute, cost = 1) => {
+  return (key, countPerMinute) => {
     const rate = perMinute(countPerMinute);
     const bucket = buckets.get(key) ?? new TokenBucket(rate, clock);
     bucket.rate = rate;
     buckets.set(key, bucket);
-    if (bucket.available() < 1) return false;
-    bucket.charge(cost);
-    return true;
+    return bucket.take();
   };
 }

@@ -2,21 +2,20 @@
  * What services use of the mesh: requests to peers, the addresses of peers, and the address of this
  * nara.
  */
-import type { MeshHint } from "../base/mesh-transport.ts";
-import type { MeshHints, MeshTransport, Cancel, Guide } from "../base/ports.ts";
+import type { MeshHint, MeshHints, MeshTransport } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { type Neighbour, reachableNeighbours } from "../neighbours/neighbour.ts";
 import type { Keyring } from "../trust/keyring.ts";
-import { createMeshClient, type MeshClientDeps, type MeshClient, type MeshClientParts } from "./client.ts";
-import { createPeerRegistry, type PeerRegistry } from "./peers.ts";
-import { createKeyResolver, createResolution, type Resolution } from "./resolve-key.ts";
+import { createMeshClient, type MeshClientDeps } from "./client.ts";
+import { createPeerRegistry } from "./peers.ts";
+import { createKeyResolver } from "./resolve-key.ts";
 
 export type Mesh = ReturnType<typeof createMesh>;
 
 export interface MeshDeps extends Omit<MeshClientDeps, "send" | "peers"> {
   readonly transport: MeshTransport;
   readonly tierOf: TierOf;
-  readonly keyring: Pick<Keyring, "keyOf" | "confirm" | "pinIntroduced">;
+  readonly keyring: Pick<Keyring, "keyOf" | "confirm" | "pin">;
   neighbours(): readonly Neighbour[];
 }
 

@@ -5,7 +5,7 @@
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §1 "Client, discovery, resolution"; Weaknesses 4)
  */
 import { maxFieldBytes } from "../base/limits.ts";
-import { type TierOf, createTieredStore } from "../base/tiers.ts";
+import { createTieredStore, type TierOf } from "../base/tiers.ts";
 
 export type PeerRegistry = ReturnType<typeof createPeerRegistry>;
 

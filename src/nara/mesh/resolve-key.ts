@@ -6,9 +6,9 @@
  * answers a ping at that address with that key. A ping is not signed, so the name stays unproven, and the address
  * stays a hint.
  */
-import { BoundedMap, setNewest } from "../base/bounded-map.ts";
-import type { MeshHint, MeshHints, Clock } from "../base/ports.ts";
-import { perMinute, TokenBucket, createRateLimit } from "../base/token-bucket.ts";
+import { BoundedMap } from "../base/bounded-map.ts";
+import type { Clock, MeshHint, MeshHints } from "../base/ports.ts";
+import { perMinute, TokenBucket } from "../base/token-bucket.ts";
 import { decodeBase64 } from "../codec/base64.ts";
 import { isValidPeerName } from "../identity/names.ts";
 import type { Keyring } from "../trust/keyring.ts";
@@ -26,7 +26,7 @@ interface KeyResolverDeps {
   /** The name of this nara. */
   readonly me: string;
   readonly clock: Pick<Clock, "monotonicMs">;
-  readonly keyring: Pick<Keyring, "keyOf" | "pinIntroduced">;
+  readonly keyring: Pick<Keyring, "keyOf" | "pin">;
   readonly client: Pick<MeshClient, "ping" | "askAboutPeer">;
   readonly peers: Pick<PeerRegistry, "addHint">;
   readonly hints: MeshHints;
@@ -41,20 +41,18 @@ const maxAsked = 10;
 /** Time before neighbours are asked about the same name again (§1). */
 const retryDelayMs = 600_000;
 const maxRememberedNames = 1000;
-/** Used instead of the name of a nara. It contains a space, so it can never be such a name. */
-const relayAsIntroducer = "the relay";
 
 export function createKeyResolver(deps: KeyResolverDeps): ResolveKey {
   const { me, clock, keyring, client, peers } = deps;
   const lookups = new TokenBucket(lookupRate, clock);
   const lastQueriedMs = new BoundedMap<string, number>(maxRememberedNames);
 
-  const pinIfConfirmed = async (hint: MeshHint, introducer: string): Promise<boolean> => {
+  const pinIfConfirmed = async (hint: MeshHint): Promise<boolean> => {
     const { name, publicKey, meshIp } = hint;
     peers.addHint(name, meshIp);
     const response = await client.ping(name);
     if (!response.ok || response.value.publicKey !== publicKey) return false;
-    const pin = keyring.pinIntroduced(name, publicKey, introducer, false);
+    const pin = keyring.pin(name, "", publicKey, false);
     return pin === "pinned" || pin === "known";
   };
 
@@ -75,7 +73,7 @@ export function createKeyResolver(deps: KeyResolverDeps): ResolveKey {
       const hint = response.value;
       if (hint.type === "ask") queue.push(hint.name);
       if (hint.type === "known" && decodeBase64(hint.publicKey)?.length === 32) {
-        return hint.meshIp !== "" && pinIfConfirmed({ ...hint, name }, peer);
+        return hint.meshIp !== "" && pinIfConfirmed({ ...hint, name });
       }
     }
     return false;
@@ -83,10 +81,10 @@ export function createKeyResolver(deps: KeyResolverDeps): ResolveKey {
 
   return async (name, candidate) => {
     if (name === me || !isValidPeerName(name) || keyring.keyOf(name) !== undefined) return false;
-    if (candidate !== undefined) return pinIfConfirmed(candidate, relayAsIntroducer);
+    if (candidate !== undefined) return pinIfConfirmed(candidate);
     if (!lookups.take()) return false;
     const listed = (await deps.hints(name)).find((hint) => hint.name === name);
-    if (listed !== undefined && (await pinIfConfirmed(listed, relayAsIntroducer))) return true;
+    if (listed !== undefined && (await pinIfConfirmed(listed))) return true;
     return queryNeighbours(name);
   };
 }

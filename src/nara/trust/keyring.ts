@@ -8,10 +8,9 @@
  * (docs/explanation/trust-and-life.md).
  */
 import type { DropReason } from "../base/drops.ts";
-import { createFairStore } from "../base/fair-store.ts";
 import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import type { Crypto, ErasedNaras, SignatureClaim } from "../base/ports.ts";
-import { isTrustedTier, type TierOf, type TrustTier, createTieredStore } from "../base/tiers.ts";
+import { createTieredStore, isTrustedTier, type TierOf, type TrustTier } from "../base/tiers.ts";
 import { decodeBase64 } from "../codec/base64.ts";
 
 export interface KeyConflict {

@@ -3,7 +3,14 @@
  * present, and those that have announced an address on the plaza.
  */
 import { LRUCache } from "lru-cache";
-import type { Guide, MeshHint, ErasedNaras, Plaza, PlazaFrame, Random } from "../../nara/base/ports.ts";
+import type {
+  ErasedNaras,
+  Guide,
+  MeshHint,
+  Plaza,
+  PlazaFrame,
+  Random,
+} from "../../nara/base/ports.ts";
 import { shuffled } from "../../nara/base/random.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
@@ -19,7 +26,6 @@ import type { Homes } from "../plaza/villages.ts";
 import { insideDomain } from "./addresses.ts";
 import type { NameOwners } from "./names.ts";
 import type { NaraInVillage, PresentNaras } from "./present-naras.ts";
-import type { Announcements } from "./announcements.ts";
 
 /** What one nara can find out. */
 export interface Directory {

@@ -8,7 +8,7 @@ import { maxBatchBytes, maxFrameBytes } from "../../base/limits.ts";
 import { nsOfS } from "../../base/nanoseconds.ts";
 import { accept, type Outcome } from "../../base/outcome.ts";
 import type { MeshResponse, SignatureClaim } from "../../base/ports.ts";
-import { createRateLimit } from "../../base/token-bucket.ts";
+import { perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { base64ErrorIndex, encodeBase64 } from "../../codec/base64.ts";
 import { goDuration } from "../../codec/go-time.ts";
 import { bool, int64, omitEmpty, safeInt, struct, text } from "../../codec/go-types.ts";
@@ -49,7 +49,8 @@ export const eventsImportEndpoint = (deps: EndpointDeps): Endpoint => ({
 
 function createImportAnswerer(deps: EndpointDeps): Endpoint["answer"] {
   const { me, keyPair, clock, crypto, intake, countDrop } = deps;
-  const isWithinRate = createRateLimit(clock, 1);
+  /** All unverified requests share one limit, because their names are not proven. */
+  const unverifiedBudget = new TokenBucket(perMinute(batchUnitsPerMinute), clock);
   /** Digests of the owner's requests. Somebody may have copied one and send it again. */
   const ownersRequests = new BoundedMap<string, true>(maxOwnersRequests);
 
@@ -82,11 +83,16 @@ function createImportAnswerer(deps: EndpointDeps): Endpoint["answer"] {
     return "signature verification failed";
   };
 
+  /** A large request may leave a debt, so that it is not refused forever. */
+  const mayReadUnverified = (body: string): boolean => {
+    if (unverifiedBudget.available() < 1) return false;
+    unverifiedBudget.charge(batchUnits(body));
+    return true;
+  };
+
   return async ({ method, body }) => {
     if (method !== "POST") return methodNotAllowed();
-    const mayRead =
-      (await isNewFromOwner(body)) ||
-      isWithinRate(sharedKey, batchUnitsPerMinute, batchUnits(body));
+    const mayRead = (await isNewFromOwner(body)) || mayReadUnverified(body);
     if (!mayRead) {
       countDrop("rate_limited");
       return refused(403, "Authentication failed: too many failed attempts");
@@ -135,9 +141,6 @@ const batchUnitsPerMinute = (2 * maxBatchBytes) / maxFrameBytes;
 
 /** The largest backup needs 160 requests (identity.md §7), and each is valid for ten minutes. */
 const maxOwnersRequests = 1_000;
-
-/** All unverified requests share one limit, because their names are not proven. */
-const sharedKey = "";
 
 type Report = Parameters<(typeof importAnswer)["print"]>[0];
 

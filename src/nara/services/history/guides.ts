@@ -5,13 +5,13 @@
  * Most of those naras have left long ago, and their lives do not change. So only one guide is asked for all of
  * them, and only once. All other questions are about those that were seen lately.
  */
-import type { Guide, Cancel } from "../../base/ports.ts";
+
 import { msOf } from "../../base/nanoseconds.ts";
+import type { Guide } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
 import { acquaintancesAnswer } from "../../mesh/endpoints/resident-endpoints.ts";
-import { type ServiceContext, forward, type Service, service } from "../../runtime/service.ts";
+import type { ServiceContext } from "../../runtime/service.ts";
 import { type Acquaintance, medianEntries, pinAcquaintance } from "../../trust/acquaintances.ts";
-import { accept } from "../../base/outcome.ts";
 
 /** Their median is right if one of them has missed something. */
 const askedGuides = 3;
