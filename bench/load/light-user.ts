@@ -3,8 +3,7 @@
  * server gets the same API requests as from a page. Only the runtime around them is left out.
  */
 
-import { noMesh } from "../../src/nara/base/mesh-transport.ts";
-import type { Crypto } from "../../src/nara/base/ports.ts";
+import { type Crypto, noMesh } from "../../src/nara/base/ports.ts";
 import { noServer } from "../../src/nara/base/server-api.ts";
 import { alwaysEnglish as texts } from "../../src/nara/base/texts.ts";
 import { createVault } from "../../src/nara/identity/seal.ts";

@@ -1,6 +1,15 @@
 /** Connects a nara to a server: to its relay, and to its plaza or another one. */
-import type { MeshTransport, Cancel, Clock, KeyPair, Plaza, PlazaClosed, PlazaLink, Ports } from "../nara/base/ports.ts";
-import { noMesh } from "../nara/base/mesh-transport.ts";
+import {
+  type Cancel,
+  type Clock,
+  type KeyPair,
+  type MeshTransport,
+  noMesh,
+  type Plaza,
+  type PlazaClosed,
+  type PlazaLink,
+  type Ports,
+} from "../nara/base/ports.ts";
 import { waitAtMost } from "../nara/base/retry.ts";
 import type { ServerApi } from "../nara/base/server-api.ts";
 import type { CurrentTexts } from "../nara/base/texts.ts";

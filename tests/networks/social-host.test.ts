@@ -2,7 +2,7 @@
  * What a nara publishes about its machine, and quiet hours (docs/reference/protocol/presence-and-life.md §4).
  */
 import { expect, test } from "vitest";
-import { noMesh } from "../../src/nara/base/mesh-transport.ts";
+import { noMesh } from "../../src/nara/base/ports.ts";
 import { type HostInfo, noBadges } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";

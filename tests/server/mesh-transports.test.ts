@@ -1,8 +1,7 @@
 /** The transports that the relay gives to naras pass the tests for all mesh transports. */
 import { join } from "node:path";
 import { desertedPort } from "../../src/adapters/plaza/testing/test-broker.ts";
-import type { MeshTransport } from "../../src/nara/base/ports.ts";
-import { noMesh } from "../../src/nara/base/mesh-transport.ts";
+import { type MeshTransport, noMesh } from "../../src/nara/base/ports.ts";
 import { meshAcceptance } from "../../src/nara/testing/mesh-acceptance.ts";
 import { parseOptions } from "../../src/server/options/options.ts";
 import { createNodeHost, createResidentNara } from "../../src/server/residents/node-host.ts";

@@ -2,8 +2,14 @@
  * A nara of a simulation, with the machine on which it runs. It can leave, come back, crash, freeze
  * and thaw. It keeps its soul and loses its memory.
  */
-import type { Guide, Clock, Crypto, LogLine, Plaza } from "../../src/nara/base/ports.ts";
-import { noMesh } from "../../src/nara/base/mesh-transport.ts";
+import {
+  type Clock,
+  type Crypto,
+  type Guide,
+  type LogLine,
+  noMesh,
+  type Plaza,
+} from "../../src/nara/base/ports.ts";
 import type { MemoryProfile } from "../../src/nara/identity/host.ts";
 import type { Identity } from "../../src/nara/identity/identity.ts";
 import { residentEndpoints } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";

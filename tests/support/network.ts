@@ -1,8 +1,14 @@
 /** Several naras on one plaza and one mesh, under virtual time. */
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNodeCrypto, createServerCrypto } from "../../src/adapters/crypto/server-crypto.ts";
-import type { Guide, MeshTransport, Crypto, ErasedNaras, Plaza } from "../../src/nara/base/ports.ts";
-import { noMesh } from "../../src/nara/base/mesh-transport.ts";
+import {
+  type Crypto,
+  type ErasedNaras,
+  type Guide,
+  type MeshTransport,
+  noMesh,
+  type Plaza,
+} from "../../src/nara/base/ports.ts";
 import type { ServerApi } from "../../src/nara/base/server-api.ts";
 import type { CurrentTexts } from "../../src/nara/base/texts.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
@@ -16,7 +22,11 @@ import { createNara, type Nara, type NaraParts } from "../../src/nara/nara.ts";
 import type { CheckpointSchedule } from "../../src/nara/runtime/settings.ts";
 import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
 import { createInMemoryMesh, type InMemoryMesh } from "../../src/nara/testing/in-memory-mesh.ts";
-import { createInMemoryPlaza, type InMemoryPlaza, type PlazaTraffic } from "../../src/nara/testing/in-memory-plaza.ts";
+import {
+  createInMemoryPlaza,
+  type InMemoryPlaza,
+  type PlazaTraffic,
+} from "../../src/nara/testing/in-memory-plaza.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createVirtualClock, type VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import type { TransportChoice } from "../../src/nara/view/view.ts";

@@ -1,5 +1,5 @@
 /** A nara in a tab that can be frozen, as browsers do with hidden tabs. */
-import { noMesh } from "../../src/nara/base/mesh-transport.ts";
+import { noMesh } from "../../src/nara/base/ports.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { createNara, type Nara } from "../../src/nara/nara.ts";

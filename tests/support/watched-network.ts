@@ -1,9 +1,8 @@
 /** Three naras that stay and watch the lives of visitors. Each nara has a machine that can freeze and die. */
 import { isDeepStrictEqual } from "node:util";
 import { expect } from "vitest";
-import type { Guide } from "../../src/nara/base/ports.ts";
-import { noMesh } from "../../src/nara/base/mesh-transport.ts";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
+import { type Guide, noMesh } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import type { OnlineState } from "../../src/nara/identity/looks.ts";

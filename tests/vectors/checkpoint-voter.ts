@@ -1,10 +1,9 @@
 /** A nara that listens and has the checkpoint service, on a plaza without other naras. */
 
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
-import { noMesh } from "../../src/nara/base/mesh-transport.ts";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { accept } from "../../src/nara/base/outcome.ts";
-import type { KeyPair } from "../../src/nara/base/ports.ts";
+import { type KeyPair, noMesh } from "../../src/nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createVault } from "../../src/nara/identity/seal.ts";

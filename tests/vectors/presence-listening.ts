@@ -5,8 +5,7 @@
 import { hexToBytes } from "@noble/hashes/utils.js";
 import { expect } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
-import { noMesh } from "../../src/nara/base/mesh-transport.ts";
-import type { Log } from "../../src/nara/base/ports.ts";
+import { type Log, noMesh } from "../../src/nara/base/ports.ts";
 import { decodeBase64, encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import type { SyncEvent } from "../../src/nara/events/sync-event.ts";

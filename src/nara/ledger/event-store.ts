@@ -3,7 +3,6 @@
  * by kind, by order of arrival, by time, and by the order in which events are forgotten. The
  * ledger decides which events are added and removed.
  */
-import type { Mutable } from "../base/mutable.ts";
 import { isTrustedTier } from "../base/tiers.ts";
 import {
   type EventKindName,
@@ -231,7 +230,7 @@ const maxLength = 64;
 export function createTextSharer(): (event: SyncEvent) => void {
   const shared = createTextPool();
 
-  const share = (event: Mutable<SyncEvent>): void => {
+  const share = (event: { -readonly [Key in keyof SyncEvent]: SyncEvent[Key] }): void => {
     event.kind = shared(event.kind) as typeof event.kind;
     event.emitter = shared(event.emitter);
     event.emitterId = shared(event.emitterId);

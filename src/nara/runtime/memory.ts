@@ -120,7 +120,7 @@ export function createClockSkew() {
   const aheadMsByAuthor = new BoundedMap<string, number>(maxSkewAuthors);
   return {
     /** @param aheadMs time of arrival by this clock, minus the time at which the author sent it */
-    note: (author: string, aheadMs: number): void => aheadMsByAuthor.set(author, aheadMs),
+    note: (author: string, aheadMs: number): void => void aheadMsByAuthor.set(author, aheadMs),
     /** How far this clock is ahead, including the latency; null if nothing was received. */
     medianMs(): number | null {
       const sorted = [...aheadMsByAuthor.values()].sort((a, b) => a - b);

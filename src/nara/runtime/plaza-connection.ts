@@ -4,7 +4,16 @@
  * plaza-mqtt, "MQTT Reconnect Loop")
  */
 import { msOf } from "../base/nanoseconds.ts";
-import type { Cancel, Clock, Plaza, PlazaClosed, PlazaFrame, PlazaLink, PlazaQos, Random } from "../base/ports.ts";
+import type {
+  Cancel,
+  Clock,
+  Plaza,
+  PlazaClosed,
+  PlazaFrame,
+  PlazaLink,
+  PlazaQos,
+  Random,
+} from "../base/ports.ts";
 import { retry } from "../base/retry.ts";
 
 export type PlazaView =

@@ -13,7 +13,6 @@ import {
   maxFrameBytes,
   maxStringBytes,
 } from "../base/limits.ts";
-import type { Mutable } from "../base/mutable.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { Clock, KeyPair, SignatureClaim } from "../base/ports.ts";
 import { decodeBase64, encodeBase64 } from "../codec/base64.ts";
@@ -237,7 +236,7 @@ function createPieces(source: string) {
   let start = 0;
   const pieceAt = (position: number): string =>
     source.length <= pieceUnits ? source : source.slice(position, position + pieceUnits);
-  const reader: Mutable<JsonReader> = jsonReader(pieceAt(0), limits);
+  const reader: JsonReader & { text: string } = jsonReader(pieceAt(0), limits);
   const isLast = (): boolean => start + reader.text.length >= source.length;
   return {
     /** Reads the current piece. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { chooseCrypto } from "../../adapters/crypto/web-crypto.ts";
-import { noMesh } from "../base/mesh-transport.ts";
+import { noMesh } from "../base/ports.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { newSyncEvent } from "../events/sync-event.ts";
 import { createIdentity } from "../identity/identity.ts";

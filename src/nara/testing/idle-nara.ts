@@ -1,6 +1,6 @@
 /** A real nara that is alone and not started. It shows which views and commands the services have. */
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
-import { noMesh } from "../base/mesh-transport.ts";
+import { noMesh } from "../base/ports.ts";
 import { mintIdentity } from "../identity/identity.ts";
 import { createNara, type Nara, type NaraParts } from "../nara.ts";
 import type { Service } from "../runtime/service.ts";

@@ -10,7 +10,15 @@ import { maxBatchEvents } from "../base/limits.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
 import { type Clock, type ErasedNaras, noSharing, type Sharing } from "../base/ports.ts";
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
-import { bringsKey, type EventKindName, kindOf, mentionsOf, namesIn, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
+import {
+  bringsKey,
+  type EventKindName,
+  kindOf,
+  mentionsOf,
+  namesIn,
+  type SyncEvent,
+  type SyncEventOf,
+} from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
 import type { AddOptions, AddRefusal, Ledger } from "../ledger/ledger-types.ts";
 import type { Lives } from "../life/lives.ts";
@@ -145,7 +153,7 @@ export function createIntake(deps: IntakeDeps): Intake {
     keyring.claimId(kindOf(event).claimedId?.(event.payload) ?? "", event.emitter);
 
   /** Tells the keyring what the gate has proved. Refuses if the name of the author has another key. */
-  const pinProven = (judged: ProvenEvent, source: IntakeSource): DropReason | undefined => {
+  const pinProven = (judged: ProvenEvent): DropReason | undefined => {
     const { event, signedWith, claimedId, votes } = judged;
     const { emitter } = event;
     if (votes !== undefined) {
@@ -209,7 +217,7 @@ export function createIntake(deps: IntakeDeps): Intake {
     if (judged.proof === "vouched" && senderKey !== keyring.keyOf(judged.voucher))
       return "key_conflict";
     const refusal =
-      (judged.proof === "proven" ? pinProven(judged, source) : undefined) ??
+      (judged.proof === "proven" ? pinProven(judged) : undefined) ??
       // Each rule is called with events of its own kind only.
       rules.get(judged.event.kind)?.(judged.event as never, source);
     if (refusal !== undefined) return refusal;

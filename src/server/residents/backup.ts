@@ -8,6 +8,7 @@
  */
 
 import { createHash } from "node:crypto";
+import pLimit from "p-limit";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Outcome } from "../../nara/base/outcome.ts";
 import type { Clock, Guide, Log } from "../../nara/base/ports.ts";
@@ -124,7 +125,7 @@ export function openBackup(deps: BackupDeps) {
   /** Undefined when all residents have them. */
   let events: Promise<readonly SyncEvent[]> | undefined = summaries.then(readEvents);
   let notRestored = keys.length;
-  let writing = Promise.resolve();
+  const writeMutex = pLimit(1);
 
   const restoreEvents = async (resident: SavedResident): Promise<void> => {
     const all = (await events) ?? [];
@@ -187,8 +188,7 @@ export function openBackup(deps: BackupDeps) {
     },
     /** Writes what has changed, after all earlier calls. Logs a failure. @param residents those that have started */
     write(residents: readonly SavedResident[]): Promise<void> {
-      writing = writing.then(() => write([...residents]));
-      return writing;
+      return writeMutex(() => write([...residents]));
     },
     /** Another server has the backup now. So a write that is under way goes no further. */
     abandon() {

@@ -1,8 +1,10 @@
 /** Reads the residents' memories from a file at the start, and writes them to a file. */
+
 import { createReadStream, existsSync } from "node:fs";
 import { access, constants } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { text as readText } from "node:stream/consumers";
+import pLimit from "p-limit";
 import { drops as dropTexts } from "../../locales/en/under-the-hood.ts";
 import { maxFrameBytes } from "../../nara/base/limits.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
@@ -43,7 +45,7 @@ export interface Memories {
 export function createMemories({ options, log, expected, soulsFile }: MemoriesDeps): Memories {
   const { memories: source, dump: target } = options;
   let notRestored = source === undefined ? 0 : expected;
-  let writing = Promise.resolve();
+  const writeMutex = pLimit(1);
 
   const logFor = (level: "info" | "warn" | "error", service: string, text: string): void =>
     log({ level, service, text });
@@ -94,9 +96,8 @@ export function createMemories({ options, log, expected, soulsFile }: MemoriesDe
     async bringBack(name, resident) {
       if (source !== undefined) await bringFileBack(source, name, resident);
     },
-    write(residents) {
-      if (target !== undefined) writing = writing.then(() => writeTo(target, residents));
-      return writing;
+    async write(residents) {
+      if (target !== undefined) await writeMutex(() => writeTo(target, residents));
     },
   };
 }

@@ -1,9 +1,8 @@
 /** The residents of the server's own villages, with all that they do for the server and its visitors. */
 import { LRUCache } from "lru-cache";
 import { createListeners } from "../../nara/base/listeners.ts";
-import { type Guide, maxGuides, type Cancel, type Ports } from "../../nara/base/ports.ts";
-import { noMesh } from "../../nara/base/mesh-transport.ts";
 import { accept } from "../../nara/base/outcome.ts";
+import { type Cancel, type Guide, maxGuides, noMesh, type Ports } from "../../nara/base/ports.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { heyThereTopic } from "../../nara/events/presence.ts";
 import { encodeSyncEvent, newestFirst, withKnownId } from "../../nara/events/sync-event.ts";

@@ -1,7 +1,18 @@
 /** Starts and stops the naras that live in the server. They are the same program as in a page. */
 import { isDeepStrictEqual } from "node:util";
-import type { Guide, MeshTransport, Cancel, Clock, Crypto, Log, Plaza, Ports, Random, Sharing } from "../../nara/base/ports.ts";
-import { noMesh } from "../../nara/base/mesh-transport.ts";
+import {
+  type Cancel,
+  type Clock,
+  type Crypto,
+  type Guide,
+  type Log,
+  type MeshTransport,
+  noMesh,
+  type Plaza,
+  type Ports,
+  type Random,
+  type Sharing,
+} from "../../nara/base/ports.ts";
 import { type MemoryProfile, memoryProfile, minMemoryEvents } from "../../nara/identity/host.ts";
 import { createIdentity, type Identity, mintIdentity } from "../../nara/identity/identity.ts";
 import { villageResidentName } from "../../nara/identity/names.ts";

@@ -10,6 +10,7 @@
  * - Lists enter the ledger one after the other. Peers send mostly the same events, and a known event is not
  *   verified again.
  */
+import pLimit from "p-limit";
 import type { DropReason } from "../../base/drops.ts";
 import { maxSyncEvents } from "../../base/limits.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
@@ -106,7 +107,7 @@ export async function pull(
   const waiting = spares.splice(0, budget.peers);
   const outcomes = new Map<string, PeerOutcome>();
   let answersLeft = budget.answers;
-  let lastTaken: Promise<unknown> = Promise.resolve();
+  const takeMutex = pLimit(1);
 
   const send = async (request: PullRequest): Promise<PullStep> => {
     const { peer, cursorNs } = request;
@@ -122,9 +123,7 @@ export async function pull(
     if (ids.length > maxEvents) return { outcome: "failed" };
     for (const [reason, count] of drops) nara.countDrop?.(reason, count);
     const chosen = (await hooks.select?.(events, peer)) ?? events;
-    const taking = lastTaken.then(() => nara.take(chosen, { path: "sync", from: peer }));
-    lastTaken = taking;
-    const taken = await taking;
+    const taken = await takeMutex(() => nara.take(chosen, { path: "sync", from: peer }));
     const step = stepAfter(query, request, answer.value, taken);
     if (step.outcome !== "failed") hooks.onTaken?.(taken, peer);
     return step;
