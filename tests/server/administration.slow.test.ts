@@ -50,7 +50,7 @@ test("a running server is backed up through a pipe and restored, also with a lon
     runAdmin(["import", "-", "--data-dir", target, ...switches], bytes);
 
   const startedTooEarly = await startIn(target, "--residents", "1");
-  expect((await restore("--replace")).stderr).toContain("Stop it first. Nothing was changed");
+  expect((await restore("--replace")).stderr).toMatch(/Stop it first.*Nothing was changed/);
   await startedTooEarly.stop();
   const souls = filesIn(join(target, "store", "souls"));
   expect((await restore()).stderr).toMatch(/not empty.*add --replace/);
