@@ -14,7 +14,7 @@ import { createTunnelClient } from "../src/adapters/mesh/tunnel-client.ts";
 import { createSystemRandom } from "../src/adapters/random.ts";
 import { utf8 } from "../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../src/nara/events/sync-event.ts";
-import { signRequest } from "../src/nara/mesh/auth.ts";
+import { signRequest } from "../src/nara/mesh/wire/auth.ts";
 
 export interface AttackTarget {
   readonly httpPort: number;

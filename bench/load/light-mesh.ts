@@ -16,10 +16,10 @@ import { pick, shuffled } from "../../src/nara/base/random.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { isEvidence } from "../../src/nara/events/social.ts";
 import { encodeSyncEvent, newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
-import { nameHeader, signRequest, signResponse } from "../../src/nara/mesh/auth.ts";
 import { pingAnswer } from "../../src/nara/mesh/endpoints/peer-info.ts";
-import { jsonAnswer, jsonText, notFound, successAnswer } from "../../src/nara/mesh/http.ts";
-import { type MeshPath, meshRequests, meshUrl } from "../../src/nara/mesh/protocol.ts";
+import { nameHeader, signRequest, signResponse } from "../../src/nara/mesh/wire/auth.ts";
+import { jsonAnswer, jsonText, notFound, successAnswer } from "../../src/nara/mesh/wire/http.ts";
+import { type MeshPath, meshRequests, meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
 import { pingPeriodMs } from "../../src/nara/services/coordinates.ts";
 import {
   firstRoundDelayMs,

@@ -4,8 +4,8 @@
 
 import type { KeyPair, MeshHandler, Ports } from "./base/ports.ts";
 import type { CreateEndpoint, MeshNeighbour } from "./mesh/endpoints/endpoint.ts";
+import { createWorkBudget, type WorkBudget } from "./mesh/endpoints/work-budget.ts";
 import { createMeshRouter } from "./mesh/router.ts";
-import { createWorkBudget, type WorkBudget } from "./mesh/work-budget.ts";
 import type { NaraServices } from "./nara-services.ts";
 import type { Neighbour } from "./neighbours/neighbour.ts";
 import type { Runtime } from "./runtime/runtime.ts";

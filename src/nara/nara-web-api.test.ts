@@ -8,7 +8,7 @@ import { newSyncEvent, signSyncEvent } from "./events/sync-event.ts";
 import { createIdentity } from "./identity/identity.ts";
 import { openManners } from "./identity/manners.ts";
 import { bindSoul } from "./identity/soul.ts";
-import { signRequest } from "./mesh/auth.ts";
+import { signRequest } from "./mesh/wire/auth.ts";
 import { createNara, type Nara } from "./nara.ts";
 import { createNaraWebApi } from "./nara-web-api.ts";
 import { createAwaitedCrypto } from "./testing/awaited-crypto.ts";

@@ -17,7 +17,7 @@ import {
   signSyncEvent,
 } from "../../src/nara/events/sync-event.ts";
 import type { Ledger } from "../../src/nara/ledger/ledger.ts";
-import { signRequest } from "../../src/nara/mesh/auth.ts";
+import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { builtInService } from "../../src/nara/runtime/service.ts";
 import { readSyncResponse, writeSyncResponse } from "../../src/nara/sync/sync-response.ts";
 import { runAtOnce, writeImportRequest, zineText } from "../../src/nara/testing/event-lists.ts";

@@ -4,10 +4,10 @@ import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { signRequest } from "../../src/nara/mesh/auth.ts";
 import { acquaintancesAnswer } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import { maxPeers } from "../../src/nara/mesh/peers.ts";
-import { meshUrl } from "../../src/nara/mesh/protocol.ts";
+import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
+import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 

@@ -15,7 +15,7 @@ import {
 } from "../../src/nara/events/sync-event.ts";
 import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { maxLives } from "../../src/nara/life/lives.ts";
-import { meshUrl } from "../../src/nara/mesh/protocol.ts";
+import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { noLife } from "../../src/nara/neighbours/life-record.ts";
 import { maxPins } from "../../src/nara/trust/keyring.ts";

@@ -10,7 +10,7 @@ import type { MeshResponse } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { signRequest } from "../../src/nara/mesh/auth.ts";
+import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { listDigest } from "../../src/nara/sync/event-list.ts";
 import { writeImportRequest, zineText } from "../../src/nara/testing/event-lists.ts";
 import { createMeshNara, type MeshNara, personNamed } from "../../src/nara/testing/mesh-nara.ts";

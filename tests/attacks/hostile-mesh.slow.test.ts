@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { accept } from "../../src/nara/base/outcome.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { signRequest } from "../../src/nara/mesh/auth.ts";
+import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { writeImportRequest, zineText } from "../../src/nara/testing/event-lists.ts";
 import { createMeshNara, personNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";

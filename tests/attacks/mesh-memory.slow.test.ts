@@ -11,7 +11,7 @@ import {
   signatureHeader,
   signRequest,
   timestampHeader,
-} from "../../src/nara/mesh/auth.ts";
+} from "../../src/nara/mesh/wire/auth.ts";
 import { createNara } from "../../src/nara/nara.ts";
 import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
 import { personNamed } from "../../src/nara/testing/mesh-nara.ts";

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { pingAnswer } from "../../src/nara/mesh/endpoints/peer-info.ts";
-import { jsonAnswer } from "../../src/nara/mesh/http.ts";
+import { jsonAnswer } from "../../src/nara/mesh/wire/http.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, onlineStates } from "../support/network.ts";

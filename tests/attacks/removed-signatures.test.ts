@@ -7,7 +7,7 @@ import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { memoryProfile } from "../../src/nara/identity/host.ts";
-import { meshUrl } from "../../src/nara/mesh/protocol.ts";
+import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, seedOf } from "../support/network.ts";

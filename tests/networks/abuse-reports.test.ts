@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { Outcome } from "../../src/nara/base/outcome.ts";
 import type { ApiParams } from "../../src/nara/base/server-api.ts";
 import { encodeGo } from "../../src/nara/codec/go-types.ts";
-import { type Postcard, postcard } from "../../src/nara/mesh/protocol.ts";
+import { type Postcard, postcard } from "../../src/nara/mesh/wire/protocol.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { newPostcard, signAsAuthor, withHop } from "../../src/nara/services/postcards/chain.ts";
 import { reportsCommand } from "../../src/server/admin/moderation.ts";

@@ -1,7 +1,7 @@
 /** What a page with guides does not receive, because it would learn nothing from it (bench/villages.ts). */
 import { expect, test } from "vitest";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
-import { meshUrl } from "../../src/nara/mesh/protocol.ts";
+import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
 import { startWatchedNetwork, type WatchedNetwork } from "../support/watched-network.ts";
 
 interface WireEvent {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { maxCoordinateMs } from "../../src/nara/base/limits.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
-import { meshUrl } from "../../src/nara/mesh/protocol.ts";
+import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createNetwork, type Network } from "../support/network.ts";

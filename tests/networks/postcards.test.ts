@@ -4,8 +4,8 @@ import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
-import { signRequest } from "../../src/nara/mesh/auth.ts";
-import { meshUrl, type Postcard, postcard } from "../../src/nara/mesh/protocol.ts";
+import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
+import { meshUrl, type Postcard, postcard } from "../../src/nara/mesh/wire/protocol.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import {
   chainFault,

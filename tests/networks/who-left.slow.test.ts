@@ -8,7 +8,7 @@ import { expect, test } from "vitest";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { reportedPresence } from "../../src/nara/life/reports.ts";
-import { meshUrl } from "../../src/nara/mesh/protocol.ts";
+import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createNetwork, type Network, onlineStates } from "../support/network.ts";
 import { openTab } from "../support/tab.ts";

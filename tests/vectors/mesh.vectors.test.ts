@@ -13,6 +13,7 @@ import {
   signedDigest,
 } from "../../src/nara/events/sync-event.ts";
 import type { Coordinate } from "../../src/nara/identity/barrio.ts";
+import type { MeshNeighbour } from "../../src/nara/mesh/endpoints/endpoint.ts";
 import {
   requestText,
   responseText,
@@ -20,10 +21,9 @@ import {
   signResponse,
   verifyRequest,
   verifyResponse,
-} from "../../src/nara/mesh/auth.ts";
-import type { MeshNeighbour } from "../../src/nara/mesh/endpoints/endpoint.ts";
-import { parseTarget, queryValue } from "../../src/nara/mesh/http.ts";
-import { meshUrl } from "../../src/nara/mesh/protocol.ts";
+} from "../../src/nara/mesh/wire/auth.ts";
+import { parseTarget, queryValue } from "../../src/nara/mesh/wire/http.ts";
+import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import {
   createMeshNara,

@@ -8,7 +8,7 @@ import { accept, refuse } from "../../src/nara/base/outcome.ts";
 import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { type Postcard, postcard } from "../../src/nara/mesh/protocol.ts";
+import { type Postcard, postcard } from "../../src/nara/mesh/wire/protocol.ts";
 import {
   chainFault,
   digestAt,

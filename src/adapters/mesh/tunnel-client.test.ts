@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { textAnswer } from "../../nara/mesh/http.ts";
+import { textAnswer } from "../../nara/mesh/wire/http.ts";
 import { createVirtualClock, type VirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { challengeText, welcomeText } from "../../tunnel/handshake.ts";
 import { createNobleCrypto } from "../crypto/noble-crypto.ts";

@@ -68,7 +68,7 @@ export const answeringMsPerS = 50;
  * with the longest memory that start at the same time, and find only this neighbour, need 4 s:
  * 16 samples and 32 pages of 20 ms each. Go naras do not ask again after a refusal, so they must get
  * these 4 s, although they have to leave a part to others. Half of this time is reserved for naras that have been known for long
- * (mesh/work-budget.ts).
+ * (mesh/endpoints/work-budget.ts).
  */
 export const maxAnsweringBurstMs = 10_000;
 /**

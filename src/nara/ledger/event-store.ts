@@ -24,7 +24,6 @@ import {
   noSlot,
   type SlotList,
 } from "./slots.ts";
-import { isLarge } from "./untrusted-limits.ts";
 
 export type EventStore = ReturnType<typeof createEventStore>;
 
@@ -277,3 +276,33 @@ function placeOf(text: string, length: number): number {
   hash = Math.imul(hash ^ text.charCodeAt(Math.max(0, end - 2)), 0x27d4eb2f);
   return (hash ^ (hash >>> 15)) & (poolSize - 1);
 }
+
+/**
+ * Bytes of memory for the texts of an event that is not large. A social event with four names of 63
+ * ASCII letters has about 280, and so has hearsay with two such names and their ids.
+ */
+const maxUsualBytes = 400;
+
+/** Checkpoints never count as large, because they have their own limit (untrusted-limits.ts). */
+export const isLarge = (event: SyncEvent): boolean =>
+  // Most events are so short that it is not necessary to look at their characters.
+  2 * sumOfTexts(event, lengthOf) > maxUsualBytes &&
+  sumOfTexts(event, bytesOf) > maxUsualBytes &&
+  event.kind !== "checkpoint";
+
+function sumOfTexts(
+  { emitter, emitterId, payload }: SyncEvent,
+  measure: (text: string) => number,
+): number {
+  let sum = measure(emitter) + measure(emitterId);
+  for (const field in payload) {
+    const value: unknown = payload[field as keyof typeof payload];
+    if (typeof value === "string") sum += measure(value);
+  }
+  return sum;
+}
+
+const lengthOf = (text: string): number => text.length;
+
+/** One character outside of ASCII can make the engine store the whole text with two bytes a unit. */
+const bytesOf = (text: string): number => text.length * (/[^ -~]/.test(text) ? 2 : 1);

@@ -26,7 +26,7 @@ import {
   type SyncEvent,
   type SyncEventOf,
 } from "../events/sync-event.ts";
-import { createEventStore, type EventStore, provenTrust } from "./event-store.ts";
+import { createEventStore, type EventStore, isLarge, provenTrust } from "./event-store.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
 import {
   type AddedEvent,
@@ -51,12 +51,7 @@ import {
   fewestRivals,
 } from "./retention.ts";
 import { noSlot } from "./slots.ts";
-import {
-  createCheckpointLimit,
-  createNameLimit,
-  isLarge,
-  maxLargeEvents,
-} from "./untrusted-limits.ts";
+import { createCheckpointLimit, createNameLimit, maxLargeEvents } from "./untrusted-limits.ts";
 
 export type {
   AddedEvent,

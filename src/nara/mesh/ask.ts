@@ -18,9 +18,9 @@ import type {
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import type { Author } from "../sync/event-list.ts";
 import type { Keyring } from "../trust/keyring.ts";
-import { dropReasons, isFresh, signatureHeader, signRequest, verifyResponse } from "./auth.ts";
 import type { PeerRegistry } from "./peers.ts";
-import { type MeshPath, meshUrl } from "./protocol.ts";
+import { dropReasons, isFresh, signatureHeader, signRequest, verifyResponse } from "./wire/auth.ts";
+import { type MeshPath, meshUrl } from "./wire/protocol.ts";
 
 export interface MeshQuestion extends MeshBounds, ListQuestion {
   readonly method: "GET" | "POST";

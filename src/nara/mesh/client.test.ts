@@ -16,10 +16,10 @@ import {
   personNamed,
 } from "../testing/mesh-nara.ts";
 import { createVirtualClock, type VirtualClock } from "../testing/virtual-clock.ts";
-import { signResponse } from "./auth.ts";
 import { createMeshClient, type MeshClient } from "./client.ts";
 import { createPeerRegistry, maxPeers, type PeerRegistry } from "./peers.ts";
 import { createKeyResolver } from "./resolve-key.ts";
+import { signResponse } from "./wire/auth.ts";
 
 const alice = personNamed("alice");
 const bob = personNamed("bob");

@@ -31,7 +31,7 @@ import {
   pingAnswer,
   redirectHeader,
 } from "./endpoints/peer-info.ts";
-import { type PathOf, type Postcard, postcard } from "./protocol.ts";
+import { type PathOf, type Postcard, postcard } from "./wire/protocol.ts";
 
 export interface PingResult {
   /** Duration of the request and its answer. */

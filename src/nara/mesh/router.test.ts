@@ -19,14 +19,14 @@ import {
   textOf,
 } from "../testing/mesh-nara.ts";
 import { createVirtualClock, type VirtualClock } from "../testing/virtual-clock.ts";
-import { signRequest, verifyResponse } from "./auth.ts";
 import {
   costOfAdding,
   costOfEvents,
   costOfReading,
   costOfReadingAndSending,
   type WorkBudget,
-} from "./work-budget.ts";
+} from "./endpoints/work-budget.ts";
+import { signRequest, verifyResponse } from "./wire/auth.ts";
 
 const alice = personNamed("alice");
 const bob = personNamed("bob");

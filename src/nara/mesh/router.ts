@@ -9,7 +9,6 @@ import { maxFrameBytes } from "../base/limits.ts";
 import type { Clock, MeshHandler, MeshRequest, MeshResponse } from "../base/ports.ts";
 import { encodeBase64 } from "../codec/base64.ts";
 import { fromUtf8 } from "../codec/utf8.ts";
-import { dropReasons, nameHeader, type SignedBy, signResponse, verifyRequest } from "./auth.ts";
 import {
   dmEndpoint,
   gossipZineEndpoint,
@@ -26,6 +25,13 @@ import { eventsImportEndpoint } from "./endpoints/events-import.ts";
 import { checkpointsAllEndpoint, eventsSyncEndpoint } from "./endpoints/events-sync.ts";
 import { coordinatesEndpoint, peerQueryEndpoint, pingEndpoint } from "./endpoints/peer-info.ts";
 import {
+  dropReasons,
+  nameHeader,
+  type SignedBy,
+  signResponse,
+  verifyRequest,
+} from "./wire/auth.ts";
+import {
   bodyTooLarge,
   type Caller,
   cleanPath,
@@ -36,7 +42,7 @@ import {
   textAnswer,
   tooBusy,
   unnamedCaller,
-} from "./http.ts";
+} from "./wire/http.ts";
 
 /** @returns a function that answers all requests of the mesh protocol */
 export function createMeshRouter(deps: EndpointDeps): MeshHandler {

@@ -21,7 +21,7 @@ import { formatRfc3339, parseRfc3339 } from "../codec/go-time.ts";
 import { decodeGo, type GoType } from "../codec/go-types.ts";
 import { type JsonLimits, plazaLimits } from "../codec/json-reader.ts";
 import { utf8 } from "../codec/utf8.ts";
-import { readWireMessage, wireMessage } from "../mesh/protocol.ts";
+import { readWireMessage, wireMessage } from "../mesh/wire/protocol.ts";
 import {
   type Behaviour,
   type BehaviourWithAnswer,

@@ -27,7 +27,7 @@ import { createRateLimit } from "../base/token-bucket.ts";
 import { fromUtf8 } from "../codec/utf8.ts";
 import { actorOf, decodeSyncEvent, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
-import { readWireMessage } from "../mesh/protocol.ts";
+import { readWireMessage } from "../mesh/wire/protocol.ts";
 import { createEventGate } from "../trust/gate.ts";
 import { createIntake } from "../trust/intake.ts";
 import {

@@ -11,7 +11,7 @@ import type {
   MeshResponse,
   MeshTransport,
 } from "../base/ports.ts";
-import { meshUrl } from "../mesh/protocol.ts";
+import { meshUrl } from "../mesh/wire/protocol.ts";
 import type { DeliveryDelays } from "./network-conditions.ts";
 
 /** A request and its answer. */

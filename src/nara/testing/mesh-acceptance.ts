@@ -7,7 +7,7 @@ import type {
   MeshResponse,
   MeshTransport,
 } from "../base/ports.ts";
-import { meshUrl } from "../mesh/protocol.ts";
+import { meshUrl } from "../mesh/wire/protocol.ts";
 
 export interface MeshPair {
   readonly alice: MeshTransport;

@@ -19,7 +19,7 @@ import {
 import { type Identity, mintIdentity } from "../identity/identity.ts";
 import type { Personality } from "../identity/looks.ts";
 import { createVault, type Vault } from "../identity/seal.ts";
-import { signResponse } from "../mesh/auth.ts";
+import { signResponse } from "../mesh/wire/auth.ts";
 import type { AnyBehaviour, Behaviour, Draft, EventBehaviour, Self } from "../runtime/behaviour.ts";
 import type { Verdict } from "../runtime/inbox.ts";
 import { createRuntime, type Runtime, type RuntimeParts } from "../runtime/runtime.ts";

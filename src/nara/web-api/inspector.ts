@@ -18,7 +18,7 @@ import {
 } from "../events/sync-event.ts";
 import { latestCheckpointOf } from "../ledger/queries.ts";
 import { reportedPresence, type UptimePeriod, uptimePeriods } from "../life/reports.ts";
-import { jsonText, queryValue, textAnswer } from "../mesh/http.ts";
+import { jsonText, queryValue, textAnswer } from "../mesh/wire/http.ts";
 import { isVerifiedVoter } from "../trust/checkpoint-proof.ts";
 import {
   listOf,

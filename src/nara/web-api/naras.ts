@@ -7,7 +7,7 @@ import { goFloat, goMap, goString } from "../codec/go-format.ts";
 import { encodeGo } from "../codec/go-types.ts";
 import { oldestFirst } from "../events/sync-event.ts";
 import { onlineState } from "../life/reports.ts";
-import { jsonText, notFound } from "../mesh/http.ts";
+import { jsonText, notFound } from "../mesh/wire/http.ts";
 import {
   encodeLifeRecord,
   type LifeRecord,

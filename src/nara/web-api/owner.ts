@@ -1,15 +1,15 @@
 /**
  * Routes that only the owner may use: sending postcards, and the stash. Each request must be signed
- * with the key of this nara, in the same way as requests between naras (mesh/auth.ts). The
+ * with the key of this nara, in the same way as requests between naras (mesh/wire/auth.ts). The
  * reference allows these requests to everybody (docs/reference/protocol/ui-and-api.md §d).
  */
 import type { MeshResponse } from "../base/ports.ts";
 import { goString } from "../codec/go-format.ts";
 import { decodeGo, decodeGoStream, encodeGo, map, raw, struct, text } from "../codec/go-types.ts";
 import { fromUtf8 } from "../codec/utf8.ts";
-import { verifyRequest } from "../mesh/auth.ts";
-import { bodyTooLarge, jsonText, methodNotAllowed, textAnswer } from "../mesh/http.ts";
 import { createReplayGuard } from "../mesh/router.ts";
+import { verifyRequest } from "../mesh/wire/auth.ts";
+import { bodyTooLarge, jsonText, methodNotAllowed, textAnswer } from "../mesh/wire/http.ts";
 import type { Note } from "../services/stash/note.ts";
 import {
   listOf,

@@ -7,8 +7,8 @@ import { goFloat, goMap, goString } from "../codec/go-format.ts";
 import { quip } from "../events/quips.ts";
 import { isEvidence } from "../events/social.ts";
 import { areInSameBarrio, type BarrioGrid, type Coordinate, monthAt } from "../identity/barrio.ts";
-import { jsonText } from "../mesh/http.ts";
-import type { Postcard } from "../mesh/protocol.ts";
+import { jsonText } from "../mesh/wire/http.ts";
+import type { Postcard } from "../mesh/wire/protocol.ts";
 import { hopsOf, isComplete, rewardsOf } from "../services/postcards/chain.ts";
 import {
   listOf,

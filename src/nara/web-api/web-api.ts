@@ -22,7 +22,7 @@ import {
   textAnswer,
   tooBusy,
   unnamedCaller,
-} from "../mesh/http.ts";
+} from "../mesh/wire/http.ts";
 import { inspectedBeliefRoutes, inspectedEventRoutes } from "./inspector.ts";
 import { metricsRoute } from "./metrics.ts";
 import { naraRoutes } from "./naras.ts";

@@ -13,7 +13,7 @@ import { decodeGo } from "../../nara/codec/go-types.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { cutText } from "../../nara/codec/written-text.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
-import { postcard } from "../../nara/mesh/protocol.ts";
+import { postcard } from "../../nara/mesh/wire/protocol.ts";
 import { verifyAirmail } from "../../nara/runtime/airmail.ts";
 import { parseMail } from "../../nara/services/friends/mail.ts";
 import { isSignedBy } from "../../nara/services/postcards/chain.ts";

@@ -1,7 +1,7 @@
 /** Parses IP addresses, ranges and `host:port` in any notation, so that equal ones compare as equal. */
 import { isIP } from "node:net";
 import ipaddr from "ipaddr.js";
-import { meshUrl } from "../../nara/mesh/protocol.ts";
+import { meshUrl } from "../../nara/mesh/wire/protocol.ts";
 
 type IpAddress = ipaddr.IPv4 | ipaddr.IPv6;
 

@@ -13,8 +13,8 @@ import {
   minMemoryEvents,
 } from "../../nara/identity/host.ts";
 import type { QuietHours } from "../../nara/identity/manners.ts";
-import { meshPort } from "../../nara/mesh/protocol.ts";
 import { transportChoices } from "../../nara/mesh/transport-mode.ts";
+import { meshPort } from "../../nara/mesh/wire/protocol.ts";
 import {
   defaultStrangerPolicy,
   maxContactLength,

@@ -16,7 +16,7 @@ import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { hash64 } from "../../nara/codec/hash-id.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { isValidOwnName } from "../../nara/identity/names.ts";
-import { meshPort } from "../../nara/mesh/protocol.ts";
+import { meshPort } from "../../nara/mesh/wire/protocol.ts";
 import { addressKeptMs } from "../../tunnel/handshake.ts";
 import { readIpRange } from "../base/network-address.ts";
 import { closeCode } from "../entry/connection.ts";

@@ -10,7 +10,7 @@ import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Clock, ErasedNaras, MeshHint } from "../../nara/base/ports.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { sourceHeader } from "../../nara/mesh/http.ts";
+import { sourceHeader } from "../../nara/mesh/wire/http.ts";
 import { fromFieldText, type RequestHead } from "../../tunnel/frames.ts";
 import { displacedReason, firstVillage } from "../../tunnel/handshake.ts";
 import type { Call, CallResult, CancelToken } from "../../tunnel/tunnel.ts";

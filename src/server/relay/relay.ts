@@ -2,10 +2,9 @@
  * The relay: it gives naras that cannot be called an address on the mesh, and forwards their calls
  * (docs/reference/server.md, The mesh). This file puts its parts together.
  */
-
 import { refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Guide, MeshTransport } from "../../nara/base/ports.ts";
-import { meshPort } from "../../nara/mesh/protocol.ts";
+import { meshPort } from "../../nara/mesh/wire/protocol.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import type { Api } from "../api/api.ts";
 import type { ServerContext } from "../base/context.ts";

@@ -15,7 +15,7 @@ import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
-import { queryValue } from "../../nara/mesh/http.ts";
+import { queryValue } from "../../nara/mesh/wire/http.ts";
 import {
   addressKeptMs,
   type Challenge,

@@ -5,7 +5,7 @@
 import type { IncomingMessage, Server } from "node:http";
 import { maxBatchBytes } from "../../nara/base/limits.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
-import { sourceHeader } from "../../nara/mesh/http.ts";
+import { sourceHeader } from "../../nara/mesh/wire/http.ts";
 import { maxListeners, streamPath, type WebApi } from "../../nara/web-api/web-api.ts";
 import { fromFieldText, toFieldText } from "../../tunnel/frames.ts";
 import { eventStream } from "../entry/connection.ts";

@@ -16,15 +16,15 @@ import {
   successAnswer,
   textAnswer,
   tooBusy,
-} from "../http.ts";
-import { postcard, readWireMessage } from "../protocol.ts";
+} from "../wire/http.ts";
+import { postcard, readWireMessage } from "../wire/protocol.ts";
+import { awaitKeys, type Endpoint, type EndpointDeps } from "./endpoint.ts";
 import {
   costOfAdding,
   costOfEvents,
   costOfReading,
   costOfReadingAndSending,
-} from "../work-budget.ts";
-import { awaitKeys, type Endpoint, type EndpointDeps } from "./endpoint.ts";
+} from "./work-budget.ts";
 
 /**
  * `/gossip/zine`: exchanges zines. The sender must have signed its zine within the last minutes,

@@ -19,9 +19,9 @@ import type { PrintedEvent } from "../../sync/zine.ts";
 import type { Acquaintance } from "../../trust/acquaintances.ts";
 import type { Intake } from "../../trust/intake.ts";
 import type { Keyring } from "../../trust/keyring.ts";
-import type { Caller } from "../http.ts";
-import type { MeshPath, Postcard } from "../protocol.ts";
-import type { WorkBudget } from "../work-budget.ts";
+import type { Caller } from "../wire/http.ts";
+import type { MeshPath, Postcard } from "../wire/protocol.ts";
+import type { WorkBudget } from "./work-budget.ts";
 
 export type CreateEndpoint = (deps: EndpointDeps) => Endpoint;
 

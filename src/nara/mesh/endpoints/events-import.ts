@@ -22,7 +22,7 @@ import {
   runInTurns,
 } from "../../sync/event-list.ts";
 import { countUnprovedCheckpoints } from "../../trust/checkpoint-proof.ts";
-import { jsonAnswer, methodNotAllowed } from "../http.ts";
+import { jsonAnswer, methodNotAllowed } from "../wire/http.ts";
 import type { Endpoint, EndpointDeps } from "./endpoint.ts";
 
 const importAnswer = struct({

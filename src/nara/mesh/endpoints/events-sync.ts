@@ -19,7 +19,7 @@ import {
   notTheSender,
   queryValue,
   textAnswer,
-} from "../http.ts";
+} from "../wire/http.ts";
 import type { Endpoint, EndpointDeps } from "./endpoint.ts";
 
 /**

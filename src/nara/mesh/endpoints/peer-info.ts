@@ -9,7 +9,7 @@ import {
   notFound,
   queryValue,
   textAnswer,
-} from "../http.ts";
+} from "../wire/http.ts";
 import type { Endpoint, EndpointDeps } from "./endpoint.ts";
 
 export const pingAnswer = struct({

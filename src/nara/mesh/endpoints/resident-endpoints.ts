@@ -4,7 +4,7 @@ import { secondsOf } from "../../base/nanoseconds.ts";
 import { encodeGo, float64, list, struct, text } from "../../codec/go-types.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import { type Acquaintance, acquaintanceType } from "../../trust/acquaintances.ts";
-import { jsonAnswer, queryValue } from "../http.ts";
+import { jsonAnswer, queryValue } from "../wire/http.ts";
 import type { CreateEndpoint, Endpoint, EndpointDeps } from "./endpoint.ts";
 
 export const acquaintancesAnswer = struct({ naras: list(acquaintanceType) });

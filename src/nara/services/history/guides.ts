@@ -15,7 +15,7 @@ import { type Acquaintance, medianEntries, pinAcquaintance } from "../../trust/a
 
 /** Their median is right if one of them has missed something. */
 const askedGuides = 3;
-/** Names in one question. More may not fit into its query (mesh/protocol.ts). */
+/** Names in one question. More may not fit into its query (mesh/wire/protocol.ts). */
 const namesAskedFirst = 10;
 /** A life still changes for some minutes after its last evidence, and clocks differ. */
 const seenLatelyMs = 1_800_000;

@@ -16,7 +16,7 @@ import { goString } from "../../codec/go-format.ts";
 import { encodeGo, list, struct, text, type ValueOf } from "../../codec/go-types.ts";
 import { utf8 } from "../../codec/utf8.ts";
 import { stamps } from "../../events/social-reasons.ts";
-import { type Postcard, postcardHop } from "../../mesh/protocol.ts";
+import { type Postcard, postcardHop } from "../../mesh/wire/protocol.ts";
 import type { Accountable } from "./postcards-view.ts";
 
 export type Hop = ValueOf<typeof postcardHop>;

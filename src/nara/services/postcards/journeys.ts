@@ -14,7 +14,7 @@ import { utf8Length } from "../../codec/utf8.ts";
 import { cleanText, excessCharacters, isBlank, postcardLimit } from "../../codec/written-text.ts";
 import type { SocialPayload } from "../../events/social.ts";
 import { isValidPeerName } from "../../identity/names.ts";
-import type { Postcard } from "../../mesh/protocol.ts";
+import type { Postcard } from "../../mesh/wire/protocol.ts";
 import { chainFault, hasVisited, hopsOf, isComplete, withHop } from "./chain.ts";
 import type { JourneyNotice } from "./notice.ts";
 

@@ -15,7 +15,7 @@ import {
   text,
   type ValueOf,
 } from "../../codec/go-types.ts";
-import { type Postcard, postcardHop } from "../../mesh/protocol.ts";
+import { type Postcard, postcardHop } from "../../mesh/wire/protocol.ts";
 import {
   type Behaviour,
   behaviour,

@@ -2,7 +2,7 @@
 
 import { encodeGo } from "../../codec/go-types.ts";
 import { cleanText } from "../../codec/written-text.ts";
-import { type Postcard, postcard } from "../../mesh/protocol.ts";
+import { type Postcard, postcard } from "../../mesh/wire/protocol.ts";
 import { hopsOf } from "./chain.ts";
 import { type Journeys, journeyTimeoutMs } from "./journeys.ts";
 

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { maxPostcardHops } from "../../base/limits.ts";
 import { accept, refuse } from "../../base/outcome.ts";
-import type { Postcard } from "../../mesh/protocol.ts";
+import type { Postcard } from "../../mesh/wire/protocol.ts";
 import { chainFault, type Hop, hopsOf, newPostcard, withHop } from "./chain.ts";
 import { createJourneys, type Journeys, journeyTimeoutMs, receivePostcard } from "./journeys.ts";
 import { readNotice } from "./notice.ts";

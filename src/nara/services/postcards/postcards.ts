@@ -25,7 +25,7 @@ import { cleanText } from "../../codec/written-text.ts";
 import { social } from "../../events/social.ts";
 import { type Stamp, stamps } from "../../events/social-reasons.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
-import type { Postcard } from "../../mesh/protocol.ts";
+import type { Postcard } from "../../mesh/wire/protocol.ts";
 import { canCall, isExpectedToStayOnline } from "../../neighbours/neighbour.ts";
 import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";

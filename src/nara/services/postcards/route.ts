@@ -4,7 +4,7 @@ import { maxPostcardHops } from "../../base/limits.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { compareUtf8 } from "../../codec/utf8.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
-import type { Postcard } from "../../mesh/protocol.ts";
+import type { Postcard } from "../../mesh/wire/protocol.ts";
 import { nearClout } from "../../projections/proximity.ts";
 import { hopsOf } from "./chain.ts";
 

@@ -3,10 +3,10 @@
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
 
-import type { DropReason } from "../base/drops.ts";
-import { maxPostcardHops, maxStringBytes } from "../base/limits.ts";
-import { type Outcome, refuse } from "../base/outcome.ts";
-import { reencodeRfc3339 } from "../codec/go-time.ts";
+import type { DropReason } from "../../base/drops.ts";
+import { maxPostcardHops, maxStringBytes } from "../../base/limits.ts";
+import { type Outcome, refuse } from "../../base/outcome.ts";
+import { reencodeRfc3339 } from "../../codec/go-time.ts";
 import {
   bytes,
   decodeGo,
@@ -19,9 +19,9 @@ import {
   struct,
   text,
   type ValueOf,
-} from "../codec/go-types.ts";
-import { plazaLimits, readRaw, refuseJson } from "../codec/json-reader.ts";
-import { utf8Length } from "../codec/utf8.ts";
+} from "../../codec/go-types.ts";
+import { plazaLimits, readRaw, refuseJson } from "../../codec/json-reader.ts";
+import { utf8Length } from "../../codec/utf8.ts";
 
 /** §1. */
 export const meshPort = 7433;

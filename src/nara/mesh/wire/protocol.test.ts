@@ -1,13 +1,13 @@
 /** Checks that the table contains all requests that naras send and answer. */
 import { expect, test } from "vitest";
-import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
-import { refuse } from "../base/outcome.ts";
-import { newSyncEvent } from "../events/sync-event.ts";
-import { createMeshNara, personNamed } from "../testing/mesh-nara.ts";
-import { createVirtualClock } from "../testing/virtual-clock.ts";
-import { createMeshClient, type MeshClient } from "./client.ts";
-import { acquaintancesAnswer } from "./endpoints/resident-endpoints.ts";
-import { createPeerRegistry } from "./peers.ts";
+import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
+import { refuse } from "../../base/outcome.ts";
+import { newSyncEvent } from "../../events/sync-event.ts";
+import { createMeshNara, personNamed } from "../../testing/mesh-nara.ts";
+import { createVirtualClock } from "../../testing/virtual-clock.ts";
+import { createMeshClient, type MeshClient } from "../client.ts";
+import { acquaintancesAnswer } from "../endpoints/resident-endpoints.ts";
+import { createPeerRegistry } from "../peers.ts";
 import { isMeshRequest, meshRequests } from "./protocol.ts";
 
 const alice = personNamed("alice");

@@ -2,10 +2,10 @@
  * Parses requests and creates responses exactly as Go's HTTP library does
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
-import type { MeshHeaders, MeshResponse } from "../base/ports.ts";
-import { goString } from "../codec/go-format.ts";
-import { encodeGo, type GoType } from "../codec/go-types.ts";
-import { fromUtf8, utf8 } from "../codec/utf8.ts";
+import type { MeshHeaders, MeshResponse } from "../../base/ports.ts";
+import { goString } from "../../codec/go-format.ts";
+import { encodeGo, type GoType } from "../../codec/go-types.ts";
+import { fromUtf8, utf8 } from "../../codec/utf8.ts";
 
 /**
  * Identifies the client IP of a request. The relay or the server of the web API sets it, so callers cannot

@@ -12,13 +12,13 @@
  * request.
  */
 import { sha256 } from "#sha256";
-import type { DropReason } from "../base/drops.ts";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
-import type { Crypto, MeshHeaders } from "../base/ports.ts";
-import { decodeBase64, encodeBase64 } from "../codec/base64.ts";
-import { goDuration } from "../codec/go-time.ts";
-import { utf8 } from "../codec/utf8.ts";
-import type { Author } from "../sync/event-list.ts";
+import type { DropReason } from "../../base/drops.ts";
+import { accept, type Outcome, refuse } from "../../base/outcome.ts";
+import type { Crypto, MeshHeaders } from "../../base/ports.ts";
+import { decodeBase64, encodeBase64 } from "../../codec/base64.ts";
+import { goDuration } from "../../codec/go-time.ts";
+import { utf8 } from "../../codec/utf8.ts";
+import type { Author } from "../../sync/event-list.ts";
 
 export const nameHeader = "x-nara-name";
 export const timestampHeader = "x-nara-timestamp";

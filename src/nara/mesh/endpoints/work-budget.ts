@@ -23,12 +23,12 @@
  * share a source.
  */
 
-import { BoundedMap } from "../base/bounded-map.ts";
-import { answeringMsPerS, maxAnsweringBurstMs, maxCallers } from "../base/limits.ts";
-import type { Clock } from "../base/ports.ts";
-import type { TierOf, TrustTier } from "../base/tiers.ts";
-import { TokenBucket } from "../base/token-bucket.ts";
-import type { Caller } from "./http.ts";
+import { BoundedMap } from "../../base/bounded-map.ts";
+import { answeringMsPerS, maxAnsweringBurstMs, maxCallers } from "../../base/limits.ts";
+import type { Clock } from "../../base/ports.ts";
+import type { TierOf, TrustTier } from "../../base/tiers.ts";
+import { TokenBucket } from "../../base/token-bucket.ts";
+import type { Caller } from "../wire/http.ts";
 
 export type WorkBudget = ReturnType<typeof createWorkBudget>;
 

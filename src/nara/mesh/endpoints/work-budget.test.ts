@@ -1,8 +1,8 @@
 import { beforeEach, expect, test } from "vitest";
-import { maxAnsweringBurstMs } from "../base/limits.ts";
-import type { TrustTier } from "../base/tiers.ts";
-import { createVirtualClock, type VirtualClock } from "../testing/virtual-clock.ts";
-import type { Caller } from "./http.ts";
+import { maxAnsweringBurstMs } from "../../base/limits.ts";
+import type { TrustTier } from "../../base/tiers.ts";
+import { createVirtualClock, type VirtualClock } from "../../testing/virtual-clock.ts";
+import type { Caller } from "../wire/http.ts";
 import { createWorkBudget, type WorkBudget } from "./work-budget.ts";
 
 /** One answer. */
