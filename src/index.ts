@@ -6,7 +6,7 @@ import { connectToServer, socketUrl } from "./adapters/server-connection.ts";
 import { accept } from "./nara/base/outcome.ts";
 import type { Cancel, DeviceStore, Log } from "./nara/base/ports.ts";
 import { identityOf, mintIdentity } from "./nara/identity/identity.ts";
-import { createNara as createAnyNara, type Nara, type NaraCommands } from "./nara/nara.ts";
+import { createNara as createAnyNara, type Nara } from "./nara/nara.ts";
 import type { Service } from "./nara/runtime/service.ts";
 import {
   asMethods,
@@ -15,6 +15,7 @@ import {
   type ViewsOf,
 } from "./nara/runtime/service-api.ts";
 import { inviterIn } from "./nara/services/friends/invitation.ts";
+import type { ServiceCommands } from "./nara/services/service-list.ts";
 import type { NaraView } from "./nara/view/view-parts.ts";
 
 /** For your own services (docs/tutorials/writing-a-service.md). */
@@ -49,7 +50,7 @@ export interface NaraOptions<Own = never> {
 
 /** The commands of all its services are methods, for example `tease`, `play` and `sendPostcard`. */
 export type LibraryNara<Own = never> = NaraControls<NaraView & ViewsOf<Own>> &
-  NaraCommands &
+  ServiceCommands &
   CommandsOf<Own>;
 
 export interface NaraControls<View> extends Pick<Nara, "name" | "start"> {

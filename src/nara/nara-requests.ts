@@ -1,12 +1,10 @@
 /**
  * Answers the requests that a nara gets over HTTP: from other naras, and from tools and dashboards.
  */
-
-import type { KeyPair, MeshHandler, Ports } from "./base/ports.ts";
+import type { KeyPair, MeshHandler, MeshRequest, Ports } from "./base/ports.ts";
 import type { CreateEndpoint, MeshNeighbour } from "./mesh/endpoints/endpoint.ts";
 import { createWorkBudget, type WorkBudget } from "./mesh/endpoints/work-budget.ts";
 import { createMeshRouter } from "./mesh/router.ts";
-import type { NaraServices } from "./nara-services.ts";
 import type { Neighbour } from "./neighbours/neighbour.ts";
 import type { Runtime } from "./runtime/runtime.ts";
 import type { NaraSettings } from "./runtime/settings.ts";
@@ -27,31 +25,22 @@ import type { WebApi } from "./web-api/web-api.ts";
 export type WebApiFactory = (nara: WebApiSources, otherwise: MeshHandler) => WebApi;
 
 /** The parts of a nara that its web API uses. */
-export interface WebApiSources
-  extends Pick<NaraRequestsParts, "ports" | "runtime" | "services" | "settings"> {
+export interface WebApiSources extends NaraRequestsDeps {
   readonly workBudget: WorkBudget;
 }
 
-export interface NaraRequestsParts {
+interface NaraRequestsDeps {
   readonly ports: Ports;
   readonly keyPair: KeyPair;
   readonly runtime: Runtime;
-  readonly services: NaraServices;
   readonly settings: NaraSettings;
-  /** See `NaraParts`. */
-  readonly extraEndpoints: readonly CreateEndpoint[] | undefined;
 }
 
-export interface NaraRequests {
-  readonly handle: MeshHandler;
-  /** Undefined while it is off. */
-  webApi(): WebApi | undefined;
-  /** Turns the web API on, or off with undefined. */
-  setWebApi(create: WebApiFactory | undefined): void;
-}
-
-export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
-  const { ports, keyPair, runtime, settings } = parts;
+export function createNaraRequests(
+  deps: NaraRequestsDeps,
+  extraEndpoints: readonly CreateEndpoint[] | undefined,
+) {
+  const { ports, keyPair, runtime, settings } = deps;
   const postcards = runtime.apiOf(postcardsService);
   const gossip = runtime.apiOf(gossipService);
   const history = runtime.apiOf(historyService);
@@ -76,7 +65,7 @@ export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
     keyring,
     ledger,
     clout: projections.clout,
-    extraEndpoints: parts.extraEndpoints,
+    extraEndpoints,
     intake,
     meshIp: mesh.address,
     hasSaidChau: presence.hasLeft,
@@ -103,10 +92,11 @@ export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
   let webApi: WebApi | undefined;
 
   return {
-    handle: (request) => (webApi?.handle ?? answerPeers)(request),
+    handle: (request: MeshRequest) => (webApi?.handle ?? answerPeers)(request),
+    /** Undefined while it is off. */
     webApi: () => webApi,
-    setWebApi(create) {
-      webApi = create?.({ ...parts, workBudget }, answerPeers);
+    setWebApi(create: WebApiFactory | undefined): void {
+      webApi = create?.({ ...deps, workBudget }, answerPeers);
     },
   };
 }

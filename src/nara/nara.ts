@@ -6,7 +6,7 @@
  * nara.watch((delta) => show(delta));
  * nara.start();
  */
-import { isolated } from "./base/listeners.ts";
+import { createListeners, isolated } from "./base/listeners.ts";
 import type { Cancel, DeviceStore, Ports } from "./base/ports.ts";
 import { alwaysEnglish, type CurrentTexts } from "./base/texts.ts";
 import { encodeBase64 } from "./codec/base64.ts";
@@ -17,24 +17,21 @@ import { createVault } from "./identity/seal.ts";
 import { trimInSteps } from "./ledger/ledger.ts";
 import type { CreateEndpoint } from "./mesh/endpoints/endpoint.ts";
 import { createNaraRequests, type WebApiFactory } from "./nara-requests.ts";
-import { createNaraServices } from "./nara-services.ts";
 import type { Neighbour } from "./neighbours/neighbour.ts";
 import { createLogger } from "./runtime/log.ts";
 import { createRuntime, type Runtime } from "./runtime/runtime.ts";
 import type { ApiOf, Service } from "./runtime/service.ts";
-import { asMethods, type CommandsOf, joinTables } from "./runtime/service-api.ts";
+import { asMethods, joinTables } from "./runtime/service-api.ts";
 import { createSettings, type EarlierLife, type SettingsOptions } from "./runtime/settings.ts";
 import { scopeClock } from "./runtime/timers.ts";
-import { gossipService } from "./services/gossip/gossip.ts";
+import { connectivityService } from "./services/connectivity.ts";
 import { historyService } from "./services/history/history.ts";
 import { ownCloutService } from "./services/own-clout/own-clout.ts";
 import { presenceService } from "./services/presence/presence.ts";
-import type { ServiceCommands } from "./services/service-list.ts";
-import { socialService } from "./services/social/social.ts";
+import { recallService } from "./services/recall/recall.ts";
+import { listServices, type ServiceCommands } from "./services/service-list.ts";
 import { stashService } from "./services/stash/stash.ts";
 import type { MemoryOwner } from "./sync/dump.ts";
-import { meshView } from "./view/mesh-view.ts";
-import { memoryView, type recallService } from "./view/recall.ts";
 import type { MeView, TransportChoice } from "./view/view.ts";
 import { createViewFeed } from "./view/view-feed.ts";
 import type { NaraView, NaraViewDelta } from "./view/view-parts.ts";
@@ -57,10 +54,8 @@ export interface NaraParts extends SettingsOptions {
   readonly webApi?: WebApiFactory;
 }
 
-export type NaraCommands = ServiceCommands & CommandsOf<typeof recallService>;
-
 /** The commands of its services are methods too, for example `tease` and `play`. */
-export interface Nara extends MemoryOwner, NaraCommands {
+export interface Nara extends MemoryOwner, ServiceCommands {
   readonly name: string;
   readonly runtime: Runtime;
   /**
@@ -109,39 +104,10 @@ export function createNara(parts: NaraParts): Nara {
   const settings = createSettings(parts, identity, ports.mesh);
   const { transport } = settings;
   const keyPair = ports.crypto.keyPair(identity.soul.seed);
-  // The feed and the services need each other, so the feed gets its parts later.
-  const feed = createViewFeed(() => ({
-    identity,
-    clock: ports.clock,
-    texts,
-    runtime,
-    presence,
-    ownerMayTeaseAtMs: runtime.apiOf(socialService).ownerMayTeaseAtMs,
-    memory: () => memoryView(runtime.ledger, settings.memory.mode),
-    mesh: () =>
-      meshView(
-        {
-          mesh: runtime.mesh,
-          transport,
-          isWebApiOn: requests.webApi() !== undefined,
-          zines: runtime.apiOf(gossipService).counts(),
-          recoveryProgress: history.recoveryProgress(),
-          lastRecovery: history.lastRecovery(),
-        },
-        texts(),
-      ),
-    clout: ownClout.view,
-  }));
-  const services = createNaraServices({
-    identity,
-    ports,
-    keyPair,
-    settings,
-    feed,
-    apiOf: (service) => runtime.apiOf(service),
-    extraServices: parts.extraServices ?? [],
-  });
+  /** Services may report changes during their setup, before the feed exists. */
+  const viewChanges = createListeners<Service>();
 
+  // The runtime calls back only after it has started.
   const runtime: Runtime = createRuntime({
     settings,
     vault: createVault(identity.soul.seed, ports.random),
@@ -153,40 +119,41 @@ export function createNara(parts: NaraParts): Nara {
     texts,
     capacity: settings.memory.maxEvents,
     isReadOnly: () => settings.manners.readOnly,
-    services: services.inOrder,
+    services: listServices(parts.extraServices),
     surroundings: {
       neighbours: () => presence.neighbours(),
       isQuiet: () => settings.manners.readOnly || presence.own.isQuiet(),
-      addNote: feed.addNote,
+      addNote: (note) => feed.addNote(note),
     },
     onContact(name) {
       if (!settings.manners.readOnly) presence.publishKeyFor(name);
       return presence.neighbour(name)?.status.id;
     },
     patienceMsFor: (name) => presence.patienceMsFor(name),
-    onViewChange: feed.serviceChanged,
-    onPlaza: feed.plazaChanged,
-    onDrop: feed.dropped,
-    onIgnoredTease: feed.ignored,
-    onConflict: feed.keyRefused,
+    onViewChange: viewChanges.notify,
+    onPlaza: (plaza) => feed.plazaChanged(plaza),
+    onDrop: (reason) => feed.dropped(reason),
+    onIgnoredTease: (tease) => feed.ignored(tease),
+    onConflict: (conflict) => feed.keyRefused(conflict),
   });
-  const { ledger, mesh } = runtime;
+  const { ledger } = runtime;
   const presence = runtime.apiOf(presenceService);
-  const history = runtime.apiOf(historyService);
-  const ownClout = runtime.apiOf(ownCloutService);
-  presence.onOwnChange(feed.meChanged);
-  presence.onNeighbourChange(feed.neighbourChanged);
-  presence.onNeighbourForgotten(feed.neighbourGone);
-  services.connect();
-  const requests = createNaraRequests({
-    ports,
-    keyPair,
-    runtime,
-    services,
-    settings,
-    extraEndpoints: parts.extraEndpoints,
-  });
-  requests.setWebApi(parts.webApi);
+  const connectivity = runtime.apiOf(connectivityService);
+  const feed = createViewFeed({ identity, clock, texts, runtime });
+  viewChanges.add(feed.serviceChanged);
+
+  // The specification requires that the stash imports no other service.
+  const stash = runtime.apiOf(stashService);
+  presence.contributeToStatus({ stash: stash.figures });
+  presence.retain(stash.keepsNoteOf);
+
+  const requests = createNaraRequests({ ports, keyPair, runtime, settings }, parts.extraEndpoints);
+  const setWebApi: Nara["setWebApi"] = (create) => {
+    requests.setWebApi(create);
+    connectivity.showWebApi(create !== undefined);
+  };
+  setWebApi(parts.webApi);
+
   let stopAnswering: Cancel = () => {};
   let stopping: Promise<void> | undefined;
   const stop = (): Promise<void> => {
@@ -194,41 +161,22 @@ export function createNara(parts: NaraParts): Nara {
     return stopping;
   };
 
-  ledger.onAdd(({ event }) => feed.remembered(event));
-  ledger.onForget(feed.memoryChanged);
-  let guides = mesh.guides();
-  mesh.onChange(() => {
-    feed.meshChanged();
-    if (mesh.guides() === guides) return;
-    // The list of guides assigns the characters, and a restarted server may have new residents.
-    for (const { name } of [...guides, ...mesh.guides()]) feed.neighbourChanged(name);
-    guides = mesh.guides();
-  });
   const joinOrLeavePlaza = (): void => runtime.setPlazaEnabled(transport.mode() !== "gossip");
   joinOrLeavePlaza();
-  transport.onChange(() => {
-    joinOrLeavePlaza();
-    feed.meshChanged();
-  });
+  transport.onChange(joinOrLeavePlaza);
 
-  const nara: Omit<Nara, keyof NaraCommands> = {
+  const nara: Omit<Nara, keyof ServiceCommands> = {
     name: identity.name,
     runtime,
     setMemory(memory) {
       settings.memory = memory;
       ledger.setCapacity(memory.maxEvents);
       trimInSteps(ledger, ports.clock);
-      feed.memoryChanged();
+      feed.serviceChanged(recallService);
       feed.serviceChanged(stashService);
     },
-    setTransport(choice) {
-      transport.choose(choice);
-      feed.meshChanged();
-    },
-    setWebApi(create) {
-      requests.setWebApi(create);
-      feed.meshChanged();
-    },
+    setTransport: connectivity.chooseTransport,
+    setWebApi,
     start() {
       stopAnswering = ports.mesh.serve(requests.handle);
       void runtime.start().then((started) => {
@@ -240,8 +188,8 @@ export function createNara(parts: NaraParts): Nara {
       presence.omitChau();
       return stop();
     },
-    catchUp: history.catchUp,
-    followClout: ownClout.follow,
+    catchUp: runtime.apiOf(historyService).catchUp,
+    followClout: runtime.apiOf(ownCloutService).follow,
     life() {
       const { startTimeS, restarts, lastRestartS, totalUptimeS } = presence.own.life();
       return { startTimeS, restarts, lastRestartS, totalUptimeS };

@@ -15,8 +15,8 @@ import {
   toCheckpoint,
   toObservation,
 } from "../../src/nara/services/checkpoints/messages.ts";
+import { chainOf } from "../../src/nara/services/recall/details.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { chainOf } from "../../src/nara/view/details.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 import { proposalIn } from "./voting-nara.ts";

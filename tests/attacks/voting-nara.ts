@@ -15,7 +15,7 @@ import {
   toObservation,
   vote,
 } from "../../src/nara/services/checkpoints/messages.ts";
-import { chainOf } from "../../src/nara/view/details.ts";
+import { chainOf } from "../../src/nara/services/recall/details.ts";
 import type { CheckpointView } from "../../src/nara/view/view.ts";
 import { createVoter } from "../vectors/checkpoint-voter.ts";
 import { alice, nowNs, nowS, type SigningNara, secondsNs } from "./attacked-nara.ts";

@@ -10,7 +10,7 @@ import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { type CheckpointVote, signedText } from "../../src/nara/services/checkpoints/messages.ts";
-import { chainOf } from "../../src/nara/view/details.ts";
+import { chainOf } from "../../src/nara/services/recall/details.ts";
 import type { CheckpointView } from "../../src/nara/view/view.ts";
 import { faultsOf } from "../support/fit-to-send.ts";
 import { createNetwork, type Network, realCrypto, seedOf } from "../support/network.ts";

@@ -6,9 +6,9 @@ import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/even
 import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";
 import type { Nara } from "../../src/nara/nara.ts";
+import { chainOf } from "../../src/nara/services/recall/details.ts";
 import { personNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { chainOf } from "../../src/nara/view/details.ts";
 import type { RecoveryView } from "../../src/nara/view/view.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 import { openTab } from "../support/tab.ts";

@@ -5,6 +5,8 @@ import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import { english } from "../base/texts.ts";
 import { openManners } from "../identity/manners.ts";
 import { createIdleNara } from "../testing/idle-nara.ts";
+import { createMockRuntime, stub } from "../testing/mock-runtime.ts";
+import { createSimulatedCrypto } from "../testing/simulated-crypto.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { mergeDeltas, withDelta } from "../view/view-parts.ts";
 import { service } from "./service.ts";
@@ -91,4 +93,26 @@ test.each(["play", "stop"])("a service cannot take the name %s for a command", (
 test("a service cannot take the name of another part of the view", () => {
   const rude = service({ name: "rude", setup: () => ({ views: { me: () => null } }) });
   expect(() => createIdleNara([rude]).view()).toThrow("“me”");
+});
+
+const sourceService = service({ name: "source", setup: () => ({ read: (): string => "real" }) });
+const dependant = service({
+  name: "dependant",
+  needs: { source: sourceService },
+  setup: (_, { source }) => ({ text: source.read() }),
+});
+
+test("a service gets the services that it needs, even if they are listed later or not at all", () => {
+  for (const services of [[dependant, sourceService], [dependant]]) {
+    expect(createIdleNara(services).runtime.apiOf(dependant).text).toBe("real");
+  }
+});
+
+test("a test can replace a needed service", () => {
+  const { runtime } = createMockRuntime({
+    services: [dependant],
+    stubs: [stub(sourceService, { read: () => "stub" })],
+    crypto: createSimulatedCrypto(),
+  });
+  expect(runtime.apiOf(dependant).text).toBe("stub");
 });

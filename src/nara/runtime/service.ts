@@ -96,6 +96,20 @@ export interface EventArrival {
   readonly claimedId: string;
 }
 
+/** A line of the timeline that does not come from an event in the ledger. */
+export interface TimelineNote {
+  readonly kind: "howdy" | "howdy-sent" | "met" | "trend" | "game" | "checkpoint";
+  /** The name of the nara that the line is about; "" for none. */
+  readonly about: string;
+  readonly icon: string;
+  /** Chooses one of the texts in src/locales/en/nara.ts. */
+  readonly words: Wording<Words>;
+  /** What happened exactly: the result of a game, or what this nara does with a trend. */
+  readonly action?: string;
+  /** Only games have it: this nara has begun the game. */
+  readonly isChallenger?: boolean;
+}
+
 /** The part of the context that the runtime gets from the rest of the nara. */
 export interface Surroundings {
   /** All known naras, in the order in which they became known. */
@@ -283,64 +297,7 @@ export const builtInService = <Api extends object, Needed extends Needs>(
   declared: ServiceDeclaration<Api, Needed, ServiceContext>,
 ): Service<Api> => declared;
 
-/** A service whose functions others can call. */
-export interface ServiceWith<Functions extends object> extends Service<Functions> {
-  /** The functions that `setup` has returned. Throws before that. */
-  readonly running: Functions;
-}
-
-/** Declares a service (docs/tutorials/writing-a-service.md). */
-export function service<Api extends object, Needed extends Needs>(
+/** Declares a service that uses only the public context (docs/tutorials/writing-a-service.md). */
+export const service = <Api extends object, Needed extends Needs>(
   declared: ServiceDeclaration<Api, Needed, PublicContext>,
-): Service<Api>;
-/** @deprecated Pass a declaration to `service` or `builtInService`. */
-export function service<Functions extends object>(
-  name: string,
-  messages: readonly Behaviour[],
-  setup: (nara: ServiceContext) => Functions & ServiceLifecycle,
-): ServiceWith<Functions>;
-export function service(
-  name: string | Service,
-  messages: readonly Behaviour[] = [],
-  setup: (nara: ServiceContext) => object = () => ({}),
-): Service | ServiceWith<object> {
-  if (typeof name !== "string") return name;
-  let running: object | undefined;
-  return {
-    name,
-    messages,
-    setup(nara) {
-      running = setup(nara);
-      return running;
-    },
-    get running() {
-      if (running === undefined) throw new Error(`${name} is not set up`);
-      return running;
-    },
-  };
-}
-
-type AnyFunction = (...args: never[]) => unknown;
-
-/** Functions that call those of a service. They exist before the service has been set up. */
-export const forward = <Functions extends object, Name extends keyof Functions>(
-  to: ServiceWith<Functions>,
-  ...names: readonly Name[]
-): Pick<Functions, Name> =>
-  Object.fromEntries(
-    names.map((name) => [name, (...args: never[]) => (to.running[name] as AnyFunction)(...args)]),
-  ) as Pick<Functions, Name>;
-
-/** A line of the timeline that does not come from an event in the ledger. */
-export interface TimelineNote {
-  readonly kind: "howdy" | "howdy-sent" | "met" | "trend" | "game" | "checkpoint";
-  /** The name of the nara that the line is about; "" for none. */
-  readonly about: string;
-  readonly icon: string;
-  /** Chooses one of the texts in src/locales/en/nara.ts. */
-  readonly words: Wording<Words>;
-  /** What happened exactly: the result of a game, or what this nara does with a trend. */
-  readonly action?: string;
-  /** Only games have it: this nara has begun the game. */
-  readonly isChallenger?: boolean;
-}
+): Service<Api> => declared;

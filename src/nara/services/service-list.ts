@@ -1,19 +1,27 @@
-/**
- * The services that bring their own parts of the view and commands (runtime/service-api.ts). A new
- * service is one more line in this list. Pages import only its types.
- */
+/** All services of a nara. A new one is one more line in this list. Pages import only its types. */
 
+import type { Service } from "../runtime/service.ts";
 import type { CommandsOf, ViewsOf } from "../runtime/service-api.ts";
 import { abuseReportsService } from "./abuse-reports.ts";
 import { acquaintancesService } from "./acquaintances.ts";
 import { checkpointsService } from "./checkpoints/checkpoints.ts";
+import { connectivityService } from "./connectivity.ts";
+import { coordinatesService } from "./coordinates.ts";
 import { dreamsService } from "./dreams/dreams.ts";
 import { friendsService } from "./friends/friends.ts";
+import { directService } from "./gossip/direct.ts";
+import { gossipService } from "./gossip/gossip.ts";
+import { historyService } from "./history/history.ts";
 import { notificationsService } from "./notifications.ts";
+import { oneDeviceService } from "./one-device.ts";
+import { ownCloutService } from "./own-clout/own-clout.ts";
 import { postcardsService } from "./postcards/postcards.ts";
+import { presenceService } from "./presence/presence.ts";
+import { recallService } from "./recall/recall.ts";
 import { rockPaperScissorsService } from "./rock-paper-scissors.ts";
 import { socialService } from "./social/social.ts";
 import { stashService } from "./stash/stash.ts";
+import { trendsService } from "./trends.ts";
 import { albumService } from "./user-data/album.ts";
 import { backupService } from "./user-data/backup.ts";
 import { plantService } from "./user-data/plant.ts";
@@ -22,7 +30,17 @@ import { recoveryKeysService } from "./user-data/recovery-keys.ts";
 import { syncService } from "./user-data/sync.ts";
 
 /** @param connected services that need other services. nara-services.ts creates them */
-export const listedServices = [
+/** They start in this order, and stop in reverse order. The order of `setup` follows from their `needs`. */
+const builtInServices = [
+  oneDeviceService,
+  gossipService,
+  directService,
+  trendsService,
+  historyService,
+  ownCloutService,
+  coordinatesService,
+  connectivityService,
+  recallService,
   stashService,
   checkpointsService,
   syncService,
@@ -41,6 +59,13 @@ export const listedServices = [
   rockPaperScissorsService,
 ] as const;
 
-type ListedService = (typeof listedServices)[number];
+/** Presence is the last one, so that `stop` sends its chau before it waits for anything. */
+export const listServices = (extraServices: readonly Service[] = []): readonly Service[] => [
+  ...builtInServices,
+  ...extraServices,
+  presenceService,
+];
+
+type ListedService = (typeof builtInServices)[number];
 export type ServiceViews = ViewsOf<ListedService>;
 export type ServiceCommands = CommandsOf<ListedService>;

@@ -26,7 +26,6 @@ import { createRuntime, type Runtime, type RuntimeParts } from "../runtime/runti
 import type { Service } from "../runtime/service.ts";
 import { asMethods, type CommandsOf, readViews, type ViewsOf } from "../runtime/service-api.ts";
 import { createSettings, type SettingsOptions } from "../runtime/settings.ts";
-import { type Presence, presenceService } from "../services/presence/presence.ts";
 import { createInMemoryPlaza, type InMemoryPlaza } from "./in-memory-plaza.ts";
 import { createSeededRandom } from "./seeded-random.ts";
 import { createVirtualClock, type VirtualClock } from "./virtual-clock.ts";
@@ -68,7 +67,7 @@ export interface MockRuntime {
 
 export interface MockRuntimeParts extends Pick<RuntimeParts, "surroundings" | "onContact"> {
   readonly services: readonly Service[];
-  /** Replacements for the services that they need. See {@link stub}. Presence is always replaced. */
+  /** Replacements for the services that they need. See {@link stub}. */
   readonly stubs?: readonly (readonly [Service, object])[];
   readonly settings?: SettingsOptions;
   readonly crypto: Crypto;
@@ -102,14 +101,6 @@ const nameAt = (hostName: string): string =>
 /** Replaces a service with those of its functions that the test needs. */
 export const stub = <Api extends object>(service: Service<Api>, api: NoInfer<Partial<Api>>) =>
   [service, api] as const;
-
-/** Presence for a nara that has no neighbours, and sends nothing about itself. */
-const emptyPresence = {
-  neighbours: () => [],
-  neighbour: () => undefined,
-  contributeToStatus() {},
-  retain() {},
-} satisfies Partial<Presence>;
 
 export const mockIdentity = (
   { name, id }: Pick<Self, "name" | "id">,
@@ -158,7 +149,7 @@ export function createMockRuntime(parts: MockRuntimeParts): MockRuntime {
   const runtime = createRuntime({
     ...parts,
     settings: createSettings(parts.settings ?? {}, identity, parts.transport ?? transport),
-    stubs: new Map([stub(presenceService, emptyPresence), ...(parts.stubs ?? [])]),
+    stubs: new Map(parts.stubs),
     ports: {
       clock,
       random: createSeededRandom(1),

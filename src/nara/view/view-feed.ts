@@ -14,47 +14,19 @@ import type { Neighbour } from "../neighbours/neighbour.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { Service, TimelineNote } from "../runtime/service.ts";
 import { joinTables, readViews } from "../runtime/service-api.ts";
-import type { Presence } from "../services/presence/presence.ts";
+import { presenceService } from "../services/presence/presence.ts";
+import { descriptionOf, isReport, lineOf } from "../services/recall/event-entries.ts";
 import type { ServiceViews } from "../services/service-list.ts";
+import { socialService } from "../services/social/social.ts";
 import type { KeyConflict } from "../trust/keyring.ts";
-import { descriptionOf, isReport, lineOf } from "./event-entries.ts";
 import type { MeView, NeighbourView, PlazaView, TimelineEntry } from "./view.ts";
 import { isPersonal, type NaraView, type NaraViewDelta, viewParts } from "./view-parts.ts";
 
-/** Parts of the view for which `nara.ts` provides a function that reads them. */
-const providedParts = ["mesh", "clout", "memory"] as const;
-type ProvidedPart = (typeof providedParts)[number];
-
-/** `meshChanged()` and so on: this part of the view has changed and must be sent. */
-type ProvidedPartChanged = { readonly [Part in ProvidedPart as `${Part}Changed`]: () => void };
-
-export interface ViewFeed extends ProvidedPartChanged {
-  view(): NaraView;
-  /** Only this part of the view, which takes less time. */
-  me(): MeView;
-  watch(listener: (delta: NaraViewDelta) => void): Cancel;
-  serviceChanged(service: Service): void;
-  meChanged(): void;
-  neighbourChanged(name: string): void;
-  neighbourGone(name: string): void;
-  addNote(note: TimelineNote): void;
-  remembered(event: SyncEvent): void;
-  /** The nara does not remember this event, but its owner wants to know of it. */
-  ignored(event: SyncEvent): void;
-  plazaChanged(plaza: PlazaView): void;
-  dropped(reason: DropReason): void;
-  keyRefused(conflict: KeyConflict): void;
-}
-
-type ProvidedPartReaders = { readonly [Part in ProvidedPart]: () => NaraView[Part] };
-
-export interface ViewFeedParts extends ProvidedPartReaders {
+export interface ViewFeedDeps {
   readonly identity: Identity;
   readonly clock: Pick<Clock, "nowNs" | "monotonicMs" | "after">;
   readonly texts: CurrentTexts;
   readonly runtime: Runtime;
-  readonly presence: Presence;
-  ownerMayTeaseAtMs(name: string): number;
 }
 
 type NewLine = Pick<TimelineEntry, "kind" | "about" | "icon" | "isMine"> &
@@ -67,10 +39,8 @@ const isSkewChange = (beforeMs: number | null, nowMs: number | null): boolean =>
   beforeMs === null || nowMs === null
     ? beforeMs !== nowMs
     : Math.abs(nowMs - beforeMs) >= minSkewChangeMs;
-/** Time between two messages with the same part. */
-const partPauseMs = 500;
-/** The same for the views of services, which show what the user is waiting for, such as a letter. */
-const servicePauseMs = 50;
+/** Short, because most views show what the user is waiting for, such as a letter. */
+const defaultViewIntervalMs = 50;
 /** Older events are not added to the timeline. People can find them in the memory. */
 const maxTimelineAgeNs = 3_600_000_000_000n;
 /** Teases, waves and stamps of this nara are added for a week, so that a person who returns sees them. */
@@ -78,11 +48,10 @@ const maxPersonalAgeNs = 7n * 24n * maxTimelineAgeNs;
 /** Reports of several naras with the same text are about the same news if they differ by less. */
 const sameNewsMs = 600_000;
 
-/**
- * @param parts is first called when the nara is complete, because the feed, the runtime and
- * presence need each other
- */
-export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
+export function createViewFeed({ identity, clock, texts, runtime }: ViewFeedDeps) {
+  const { mesh } = runtime;
+  const presence = runtime.apiOf(presenceService);
+  const social = runtime.apiOf(socialService);
   const watchers = new Set<(delta: NaraViewDelta) => void>();
   let timeline: NaraView["timeline"] = [];
   /** The texts that the lines of `timeline` have. */
@@ -92,44 +61,42 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
   let lastMeText = "";
   let lastSkewMs: number | null = null;
   let wasOpen = false;
-  const scheduled = new Set<ProvidedPart | Service>();
-  const pausedUntilMs = new Map<ProvidedPart | Service, number>();
+  const scheduled = new Set<Service>();
+  const pausedUntilMs = new Map<Service, number>();
 
   const notify = (delta: NaraViewDelta): void => {
     for (const watcher of [...watchers]) watcher(delta);
   };
   /**
-   * Sends what `read` returns, as soon as the present task has ended, but at most once in
-   * {@link partPauseMs} for each source. Changes in the meantime cause no further message.
+   * Sends the views of a service as soon as the present task has ended, but at most once in its
+   * `viewIntervalMs`. Changes in the meantime cause no further message.
    */
-  const sendSoon = (source: ProvidedPart | Service, read: () => NaraViewDelta): void => {
-    if (watchers.size === 0 || scheduled.has(source)) return;
-    const { clock } = parts();
-    scheduled.add(source);
-    const waitMs = Math.max(0, (pausedUntilMs.get(source) ?? 0) - clock.monotonicMs());
+  const serviceChanged = (service: Service): void => {
+    if (watchers.size === 0 || scheduled.has(service)) return;
+    scheduled.add(service);
+    const waitMs = Math.max(0, (pausedUntilMs.get(service) ?? 0) - clock.monotonicMs());
     clock.after(waitMs, () => {
-      scheduled.delete(source);
-      const pauseMs =
-        typeof source === "string" ? partPauseMs : (source.viewIntervalMs ?? servicePauseMs);
-      pausedUntilMs.set(source, clock.monotonicMs() + pauseMs);
-      notify(read());
+      scheduled.delete(service);
+      const { viewIntervalMs = defaultViewIntervalMs } = service;
+      pausedUntilMs.set(service, clock.monotonicMs() + viewIntervalMs);
+      notify(readViews(runtime.apiOf(service)));
     });
   };
-  const nowMs = (): number => msOf(parts().clock.nowNs());
+  const nowMs = (): number => msOf(clock.nowNs());
 
   const inWords = (
     line: Omit<TimelineEntry, keyof Words>,
     words: Wording<Words>,
   ): TimelineEntry => {
-    const entry = { ...line, ...words(parts().texts()) };
+    const entry = { ...line, ...words(texts()) };
     wordings.set(entry, words);
     return entry;
   };
 
   /** The lines in the present language. */
   const currentTimeline = (): NaraView["timeline"] => {
-    if (timelineTexts !== parts().texts()) {
-      timelineTexts = parts().texts();
+    if (timelineTexts !== texts()) {
+      timelineTexts = texts();
       timeline = timeline.map((entry) => inWords(entry, wordings.get(entry) ?? (() => entry)));
     }
     return timeline;
@@ -146,13 +113,12 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
   };
 
   const addEvent = (event: SyncEvent): void => {
-    const mayBeOld = event.kind === "social" && isPersonal(lineOf(event, parts().identity.name));
-    if (parts().clock.nowNs() - event.tsNs > (mayBeOld ? maxPersonalAgeNs : maxTimelineAgeNs))
-      return;
+    const mayBeOld = event.kind === "social" && isPersonal(lineOf(event, identity.name));
+    if (clock.nowNs() - event.tsNs > (mayBeOld ? maxPersonalAgeNs : maxTimelineAgeNs)) return;
     const words = (texts: Texts) => descriptionOf(event, texts);
-    const line = { ...lineOf(event, parts().identity.name), ...words(parts().texts()) };
+    const line = { ...lineOf(event, identity.name), ...words(texts()) };
     if (isOldNews(event, line)) return;
-    const signed = parts().runtime.ledger.trustOf(event.id)?.proof !== "vouched";
+    const signed = runtime.ledger.trustOf(event.id)?.proof !== "vouched";
     addLine({ ...line, words, id: event.id, atMs: Math.min(nowMs(), msOf(event.tsNs)), signed });
   };
 
@@ -180,67 +146,116 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
     );
   };
 
-  const conflictsChanged = (name: string): void => {
-    if (parts().presence.neighbour(name) !== undefined) feed.neighbourChanged(name);
+  const meView = (): MeView => {
+    const own = presence.own;
+    return {
+      name: identity.name,
+      id: identity.id,
+      aura: own.aura(),
+      personality: identity.personality,
+      flair: own.flair(),
+      barrio: own.barrio(),
+      trend: own.trend().name,
+      trendEmoji: own.trend().emoji,
+      buzz: own.buzz(),
+      chattiness: own.chattiness(),
+      gemstone: identity.gemstone,
+      publicKey: runtime.me.publicKey,
+      bondValid: identity.bondValid,
+      booting: own.booting(),
+      lastStartAtMs: own.life().lastRestartS * 1000,
+      restarts: own.life().restarts,
+      guideCount: mesh.guides().length,
+    };
   };
 
-  const feed: ViewFeed = {
-    ...(Object.fromEntries(
-      providedParts.map((part) => [
-        `${part}Changed`,
-        () => sendSoon(part, () => ({ [part]: parts()[part]() })),
-      ]),
-    ) as ProvidedPartChanged),
-    cloutChanged: () => notify({ clout: parts().clout() }),
-    serviceChanged: (service) =>
-      sendSoon(service, () => readViews(parts().runtime.apis.get(service) ?? {})),
-    view() {
-      const { runtime, presence } = parts();
+  const neighbourView = (neighbour: Neighbour): NeighbourView => {
+    const { name, status, life, greetedMe } = neighbour;
+    const isGuide = runtime.trust.tierOf(name) === "guide";
+    const character = isGuide ? findCharacter(mesh.guides(), name) : undefined;
+    return {
+      name,
+      nickname: character === undefined ? status.nickname : characterName(character),
+      character,
+      id: status.id,
+      aura: status.aura,
+      personality: status.personality,
+      flair: status.flair,
+      barrio: presence.own.barrioOf(neighbour),
+      trend: status.trend,
+      trendEmoji: status.trendEmoji,
+      buzz: status.buzz,
+      chattiness: status.chattiness,
+      publicKey: status.publicKey,
+      online: life.online,
+      lastSeenAtMs: life.lastSeenS * 1000,
+      firstSeenAtMs: life.startTimeS * 1000,
+      lastRestartAtMs: life.lastRestartS * 1000,
+      restarts: life.restarts,
+      version: status.version,
+      memoryMode: status.memoryMode,
+      greetedMe,
+      ownerMayTeaseAtMs: social.ownerMayTeaseAtMs(name),
+      isGuide,
+      keyConflicts: runtime.keyring.conflictsOf(name),
+    };
+  };
+
+  const meChanged = (): void => {
+    if (watchers.size === 0) return;
+    const me = meView();
+    const text = JSON.stringify(me);
+    if (text !== lastMeText) notify({ me });
+    lastMeText = text;
+    const skewMs = runtime.clockSkewMs();
+    if (!isSkewChange(lastSkewMs, skewMs)) return;
+    lastSkewMs = skewMs;
+    notify({ clockSkewMs: skewMs });
+  };
+
+  const neighbourChanged = (name: string): void => {
+    if (watchers.size === 0) return;
+    const neighbour = presence.neighbour(name);
+    if (neighbour !== undefined)
+      notify({ neighbours: new Map([[name, neighbourView(neighbour)]]) });
+  };
+
+  presence.onOwnChange(meChanged);
+  presence.onNeighbourChange(neighbourChanged);
+  presence.onNeighbourForgotten((name) => notify({ neighbours: new Map([[name, null]]) }));
+  social.onOwnerTeased(neighbourChanged);
+  runtime.ledger.onAdd(({ event }) => addEvent(event));
+  let guides = mesh.guides();
+  mesh.onChange(() => {
+    if (mesh.guides() === guides) return;
+    // The list of guides assigns the characters, and a restarted server may have new residents.
+    for (const { name } of [...guides, ...mesh.guides()]) neighbourChanged(name);
+    guides = mesh.guides();
+  });
+
+  return {
+    view(): NaraView {
       const view: Omit<NaraView, keyof ServiceViews> = {
-        me: feed.me(),
-        neighbours: presence.neighbours().map((neighbour) => neighbourView(neighbour, parts())),
+        me: meView(),
+        neighbours: presence.neighbours().map(neighbourView),
         timeline: currentTimeline(),
         plaza: runtime.plaza(),
         drops: runtime.drops.all().filter(({ reason }) => isSuspicious(reason)),
         clockSkewMs: runtime.clockSkewMs(),
-        ...(Object.fromEntries(providedParts.map((part) => [part, parts()[part]()])) as Pick<
-          NaraView,
-          ProvidedPart
-        >),
       };
       return joinTables<object>([...runtime.apis.values()].map(readViews), view) as NaraView;
     },
-    me: () => meView(parts()),
-    watch(listener) {
+    me: meView,
+    watch(listener: (delta: NaraViewDelta) => void): Cancel {
       const watcher = (delta: NaraViewDelta): void => listener(delta);
       watchers.add(watcher);
       return () => watchers.delete(watcher);
     },
-    meChanged() {
-      if (watchers.size === 0) return;
-      const me = feed.me();
-      const text = JSON.stringify(me);
-      if (text !== lastMeText) notify({ me });
-      lastMeText = text;
-      const skewMs = parts().runtime.clockSkewMs();
-      if (!isSkewChange(lastSkewMs, skewMs)) return;
-      lastSkewMs = skewMs;
-      notify({ clockSkewMs: skewMs });
-    },
-    neighbourChanged(name) {
-      if (watchers.size === 0) return;
-      const neighbour = parts().presence.neighbour(name);
-      if (neighbour !== undefined)
-        notify({ neighbours: new Map([[name, neighbourView(neighbour, parts())]]) });
-    },
-    neighbourGone: (name) => notify({ neighbours: new Map([[name, null]]) }),
-    addNote: (note) => addLine({ ...note, isMine: true }),
-    remembered(event) {
-      feed.memoryChanged();
-      addEvent(event);
-    },
+    serviceChanged,
+    addNote: (note: TimelineNote): void => addLine({ ...note, isMine: true }),
+    /** The nara does not remember this event, but its owner wants to know of it. */
     ignored: addEvent,
-    plazaChanged(plaza) {
+    plazaChanged(plaza: PlazaView): void {
       notify({ plaza });
       if (plaza.state === "open") {
         addLine({ ...plazaLine, icon: "⛲", words: (texts) => texts.timeline.plazaOpen });
@@ -249,15 +264,13 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
       }
       wasOpen = plaza.state === "open";
     },
-    dropped(reason) {
+    dropped(reason: DropReason): void {
       if (!isSuspicious(reason)) return;
-      const count = parts()
-        .runtime.drops.all()
-        .find((drop) => drop.reason === reason);
+      const count = runtime.drops.all().find((drop) => drop.reason === reason);
       if (count !== undefined) notify({ drops: new Map([[reason, count]]) });
     },
-    keyRefused({ name, times }) {
-      conflictsChanged(name);
+    keyRefused({ name, times }: KeyConflict): void {
+      neighbourChanged(name);
       if (times > 1) return;
       addLine({
         kind: "key-conflict",
@@ -268,65 +281,6 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
       });
     },
   };
-  return feed;
 }
 
 const plazaLine = { kind: "plaza", about: "", isMine: true } as const;
-
-function meView({ identity, runtime, presence }: ViewFeedParts): MeView {
-  const own = presence.own;
-  return {
-    name: identity.name,
-    id: identity.id,
-    aura: own.aura(),
-    personality: identity.personality,
-    flair: own.flair(),
-    barrio: own.barrio(),
-    trend: own.trend().name,
-    trendEmoji: own.trend().emoji,
-    buzz: own.buzz(),
-    chattiness: own.chattiness(),
-    gemstone: identity.gemstone,
-    publicKey: runtime.me.publicKey,
-    bondValid: identity.bondValid,
-    booting: own.booting(),
-    lastStartAtMs: own.life().lastRestartS * 1000,
-    restarts: own.life().restarts,
-    guideCount: runtime.mesh.guides().length,
-  };
-}
-
-function neighbourView(
-  neighbour: Neighbour,
-  { presence, runtime, ownerMayTeaseAtMs }: ViewFeedParts,
-): NeighbourView {
-  const { name, status, life, greetedMe } = neighbour;
-  const isGuide = runtime.trust.tierOf(name) === "guide";
-  const character = isGuide ? findCharacter(runtime.mesh.guides(), name) : undefined;
-  return {
-    name,
-    nickname: character === undefined ? status.nickname : characterName(character),
-    character,
-    id: status.id,
-    aura: status.aura,
-    personality: status.personality,
-    flair: status.flair,
-    barrio: presence.own.barrioOf(neighbour),
-    trend: status.trend,
-    trendEmoji: status.trendEmoji,
-    buzz: status.buzz,
-    chattiness: status.chattiness,
-    publicKey: status.publicKey,
-    online: life.online,
-    lastSeenAtMs: life.lastSeenS * 1000,
-    firstSeenAtMs: life.startTimeS * 1000,
-    lastRestartAtMs: life.lastRestartS * 1000,
-    restarts: life.restarts,
-    version: status.version,
-    memoryMode: status.memoryMode,
-    greetedMe,
-    ownerMayTeaseAtMs: ownerMayTeaseAtMs(name),
-    isGuide,
-    keyConflicts: runtime.keyring.conflictsOf(name),
-  };
-}

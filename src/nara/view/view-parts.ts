@@ -1,19 +1,10 @@
 /**
- * The parts of the view of a nara. Services bring their own (services/service-list.ts), which are
- * sent as a whole. All others are declared in {@link viewParts}, with their type and the way in which
- * changes are sent. The view, its deltas and the page's store are derived from both.
+ * The parts of the view of a nara. Services provide most of them, and those are sent as a whole. The
+ * others follow the runtime and presence. {@link viewParts} declares how their changes are sent, for
+ * example item by item. The view, its deltas and the page's store are derived from both.
  */
 import type { ServiceViews } from "../services/service-list.ts";
-import type {
-  DropCount,
-  MemoryView,
-  MeshView,
-  MeView,
-  NeighbourView,
-  OwnCloutView,
-  PlazaView,
-  TimelineEntry,
-} from "./view.ts";
+import type { DropCount, MeView, NeighbourView, PlazaView, TimelineEntry } from "./view.ts";
 
 /** Lines of the timeline that are kept (docs/reference/protocol/ui-and-api.md §a, Timeline). */
 const timelineLength = 100;
@@ -27,12 +18,8 @@ export const viewParts = {
   /** Oldest first. */
   timeline: newestLines(),
   plaza: whole<PlazaView>(),
-  mesh: whole<MeshView>(),
-  /** The clout that this nara gives itself; null while it is unknown. */
-  clout: whole<OwnCloutView | null>(),
   /** One for each reason. */
   drops: listBy<DropCount>("reason"),
-  memory: whole<MemoryView>(),
   /**
    * The clock of this nara minus the median of its neighbours' clocks, in ms; null if nothing was
    * received.

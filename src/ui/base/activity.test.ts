@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { SocialPayload } from "../../nara/events/social.ts";
 import { describeEvent, newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
-import { lineOf } from "../../nara/view/event-entries.ts";
+import { lineOf } from "../../nara/services/recall/event-entries.ts";
 import type { TimelineEntry } from "../../nara/view/view.ts";
 import { type NaraView, withDelta } from "../../nara/view/view-parts.ts";
 import { sampleFriend } from "../testing/sample-friends.ts";

@@ -15,13 +15,13 @@ import {
   renamedIdentity,
 } from "../../nara/identity/identity.ts";
 import { unwrapSoul, wrapSoul } from "../../nara/identity/seal.ts";
-import type { NaraCommands } from "../../nara/nara.ts";
 import {
   checkedCommands,
   command,
   type SchemasOf,
   shortText,
 } from "../../nara/runtime/service-api.ts";
+import type { ServiceCommands } from "../../nara/services/service-list.ts";
 import { parseSnapshot } from "../../nara/services/user-data/backup.ts";
 import type { NaraLooks } from "../../nara/view/view.ts";
 import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
@@ -41,7 +41,7 @@ import {
 import type { NaraRunner, NaraRunnerParts } from "./nara-runner.ts";
 
 type HostCommands = ReturnType<typeof createHostCommands>;
-type Commands = NaraCommands & {
+type Commands = ServiceCommands & {
   readonly [Name in keyof HostCommands]: HostCommands[Name]["run"];
 };
 

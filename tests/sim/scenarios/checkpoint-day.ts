@@ -1,4 +1,4 @@
-import { chainOf } from "../../../src/nara/view/details.ts";
+import { chainOf } from "../../../src/nara/services/recall/details.ts";
 import { partOf, scenario } from "../scenario.ts";
 
 /**

@@ -13,7 +13,6 @@
  * | following | the present value | never. A newborn begins here |
  */
 
-import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { waitAtMost } from "../../base/retry.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
@@ -42,9 +41,10 @@ const minFading = 0.5;
 export const ownCloutService = builtInService({
   name: "own-clout",
   needs: { presence: presenceService, history: historyService },
+  // The service collects changes itself.
+  viewIntervalMs: 0,
   setup(nara, { presence, history }) {
     const { me, clock, projections } = nara;
-    const changes = createListeners<void>();
     const nowS = (): number => secondsOf(clock.nowNs());
     const pointsNow = (): number => projections.clout.scoreOf(me.name, nowS());
     let state: "off" | "alone" | "fetching" | "following" = "off";
@@ -83,7 +83,7 @@ export const ownCloutService = builtInService({
       const next = { points, countedAtMs, gain, place, naras: order.length, isCurrent: true };
       if (JSON.stringify(next) === JSON.stringify(view)) return;
       view = next;
-      changes.notify();
+      nara.viewChanged();
     };
 
     const updateSoon = (): void => {
@@ -152,12 +152,12 @@ export const ownCloutService = builtInService({
         state = "alone";
         view = last === undefined ? null : { ...last, isCurrent: false };
         if (view === null && nara.identity.isNewborn) beginFollowing();
-        changes.notify();
+        nara.viewChanged();
         neighbourChanged();
       },
       /** Null while the nara knows neither the present nor the last value. */
-      view: () => view,
-      onChange: changes.add,
+      /** The clout that this nara gives itself; null while it is unknown. */
+      views: { clout: () => view },
       /** All naras by their clout. This nara has the points of the view. */
       order: () => orderWith(view?.points ?? pointsNow()),
       stop() {

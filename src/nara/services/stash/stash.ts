@@ -30,7 +30,6 @@ import {
   type ServiceContext,
 } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
-import { presenceService } from "../presence/presence.ts";
 import { createKeeper, createNoteReturns, maxOwners, responseOf } from "./keeper.ts";
 import {
   createConfidantClient,
@@ -79,10 +78,9 @@ export type Stash = ApiOf<typeof stashService>;
 
 export const stashService = builtInService({
   name: "stash",
-  needs: { presence: presenceService },
   messages: stashBehaviours,
   viewIntervalMs: 500,
-  setup(nara, { presence }) {
+  setup(nara) {
     const { me, clock, settings } = nara;
     const room = (): number => maxOwners(settings.memory.mode);
     const keeper = createKeeper(room, nara.trust.tierOf);
@@ -90,7 +88,7 @@ export const stashService = builtInService({
     const stashRefresh = nara.register(createStashRefresh(keepsNoteOf));
 
     const candidates = (): readonly Candidate[] =>
-      reachableNeighbours(nara, presence).flatMap(({ name, status }) => {
+      reachableNeighbours(nara, nara).flatMap(({ name, status }) => {
         const id = nara.keyring.idOf(name) || status.id || namePrefix + name;
         if (name === me.name) return [];
         return { name, id, onlineMinutes: nara.lives.onlineMinutesOf(name) };
@@ -175,13 +173,13 @@ export const stashService = builtInService({
       bytes: keeper.bytes,
       confidants: confidants().length,
     });
-    presence.contributeToStatus({ stash: figures });
-    presence.retain(keepsNoteOf);
 
     return {
       write: own.write,
       note: own.note,
       figures,
+      /** Whether this nara keeps a note for the nara with this name. */
+      keepsNoteOf,
       views: {
         stash: (): StashView => ({
           isSearching: own.isSearching(),

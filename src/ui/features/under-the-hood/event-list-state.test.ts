@@ -4,8 +4,8 @@ import { accept, type Outcome } from "../../../nara/base/outcome.ts";
 import { alwaysEnglish } from "../../../nara/base/texts.ts";
 import { newSyncEvent } from "../../../nara/events/sync-event.ts";
 import { createLedger } from "../../../nara/ledger/ledger.ts";
+import { memoryPage } from "../../../nara/services/recall/memory-pages.ts";
 import { addEvent } from "../../../nara/testing/add-event.ts";
-import { memoryPage } from "../../../nara/view/memory-pages.ts";
 import type { MemoryPage, MemoryQuery, TimelineEntry } from "../../../nara/view/view.ts";
 import { withJoke } from "../../base/spoken-lines.ts";
 import {

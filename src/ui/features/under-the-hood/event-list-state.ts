@@ -11,7 +11,7 @@ import { keyedJokes } from "../../base/spoken-lines.ts";
 
 export type MemoryFilter = Pick<MemoryQuery, "kinds" | "name" | "words">;
 
-/** The most events that a host sends in one answer (src/nara/view/recall.ts). */
+/** The most events that a host sends in one answer (src/nara/services/recall/recall.ts). */
 const pageLength = 500;
 
 export const createMemorySearch = (

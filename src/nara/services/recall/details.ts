@@ -1,22 +1,22 @@
 /** Answers for the pages about clout, the map, single naras and events. */
 
-import { msOf, secondsOf } from "../base/nanoseconds.ts";
-import type { Clock } from "../base/ports.ts";
-import type { TierOf } from "../base/tiers.ts";
-import { mentionsOf, type SyncEvent } from "../events/sync-event.ts";
-import { type Coordinate, isFinitePlace } from "../identity/barrio.ts";
-import type { Ledger } from "../ledger/ledger-types.ts";
-import { type FactReader, provenOnly } from "../ledger/queries.ts";
-import type { Lives } from "../life/lives.ts";
-import { uptimePeriods } from "../life/reports.ts";
-import { isOnline, type Neighbour } from "../neighbours/neighbour.ts";
-import type { CloutGiver } from "../projections/clout.ts";
-import type { Projections } from "../projections/projections.ts";
-import { distanceMs } from "../projections/proximity.ts";
-import type { ServiceContext } from "../runtime/service.ts";
-import { figuresView } from "../services/checkpoints/checkpoints-view.ts";
-import { isVerifiedVoter } from "../trust/checkpoint-proof.ts";
-import type { IgnoredTeases } from "../trust/intake.ts";
+import { msOf, secondsOf } from "../../base/nanoseconds.ts";
+import type { Clock } from "../../base/ports.ts";
+import type { TierOf } from "../../base/tiers.ts";
+import { mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
+import { type Coordinate, isFinitePlace } from "../../identity/barrio.ts";
+import type { Ledger } from "../../ledger/ledger-types.ts";
+import { type FactReader, provenOnly } from "../../ledger/queries.ts";
+import type { Lives } from "../../life/lives.ts";
+import { uptimePeriods } from "../../life/reports.ts";
+import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
+import type { CloutGiver } from "../../projections/clout.ts";
+import type { Projections } from "../../projections/projections.ts";
+import { distanceMs } from "../../projections/proximity.ts";
+import type { ServiceContext } from "../../runtime/service.ts";
+import { isVerifiedVoter } from "../../trust/checkpoint-proof.ts";
+import type { IgnoredTeases } from "../../trust/intake.ts";
+import { type CheckpointView, figuresView } from "../checkpoints/checkpoints-view.ts";
 import {
   type CloutLadderParts,
   canGuessOpinions,
@@ -30,13 +30,12 @@ import { createExplanations, type Explanations, type ExplanationsParts } from ".
 import { type MemoryPageParts, memoryPage } from "./memory-pages.ts";
 import type {
   AcquaintanceView,
-  CheckpointView,
   CloutView,
   DistanceView,
   LifeView,
   MemoryPage,
   MemoryQuery,
-} from "./view.ts";
+} from "./recall-view.ts";
 
 export interface Details extends Explanations {
   page(query: MemoryQuery): MemoryPage;

@@ -4,17 +4,17 @@
  */
 
 import * as v from "valibot";
-import { accept } from "../base/outcome.ts";
-import { wholeNumber } from "../base/schemas.ts";
-import type { EventKindName } from "../events/sync-event.ts";
-import type { MemoryMode } from "../identity/host.ts";
-import type { Ledger } from "../ledger/ledger-types.ts";
-import { builtInService } from "../runtime/service.ts";
-import { command, type SchemasOf, shortText } from "../runtime/service-api.ts";
-import { coordinatesService } from "../services/coordinates.ts";
-import { ownCloutService } from "../services/own-clout/own-clout.ts";
+import { accept } from "../../base/outcome.ts";
+import { wholeNumber } from "../../base/schemas.ts";
+import type { EventKindName } from "../../events/sync-event.ts";
+import type { MemoryMode } from "../../identity/host.ts";
+import type { Ledger } from "../../ledger/ledger-types.ts";
+import { builtInService } from "../../runtime/service.ts";
+import { command, type SchemasOf, shortText } from "../../runtime/service-api.ts";
+import { coordinatesService } from "../coordinates.ts";
+import { ownCloutService } from "../own-clout/own-clout.ts";
 import { createDetails } from "./details.ts";
-import type { MemoryOfKind, MemoryView } from "./view.ts";
+import type { MemoryOfKind, MemoryView } from "./recall-view.ts";
 
 const textList = (maxLength: number): v.GenericSchema<readonly string[]> =>
   v.pipe(v.array(shortText), v.maxLength(maxLength));
@@ -31,6 +31,7 @@ const querySchema = v.object({
 export const recallService = builtInService({
   name: "recall",
   needs: { coordinates: coordinatesService, ownClout: ownCloutService },
+  viewIntervalMs: 500,
   setup(nara, { coordinates, ownClout }) {
     const details = createDetails({
       ...nara,
@@ -40,7 +41,10 @@ export const recallService = builtInService({
       place: coordinates.place,
       cloutOrder: ownClout.order,
     });
+    nara.ledger.onAdd(nara.viewChanged);
+    nara.ledger.onForget(nara.viewChanged);
     return {
+      views: { memory: () => memoryView(nara.ledger, nara.settings.memory.mode) },
       commands: {
         /** Remembered events, page by page. */
         recallEvents: query([querySchema], details.page),

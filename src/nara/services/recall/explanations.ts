@@ -1,6 +1,6 @@
 /** Explains an event with the beliefs that follow from it, and a belief with the events behind it. */
-import { msOf, nsOfMs, secondsOf } from "../base/nanoseconds.ts";
-import type { Clock } from "../base/ports.ts";
+import { msOf, nsOfMs, secondsOf } from "../../base/nanoseconds.ts";
+import type { Clock } from "../../base/ports.ts";
 import {
   actorOf,
   bringsKey,
@@ -9,15 +9,15 @@ import {
   newestFirst,
   type SyncEvent,
   targetOf,
-} from "../events/sync-event.ts";
-import type { Ledger } from "../ledger/ledger-types.ts";
-import { foldLife, provenOnlineMs, unknownLife } from "../life/fold.ts";
-import { foldInput, type Life, type LifeInput, type Lives, lifeFrom } from "../life/lives.ts";
-import { pastFromReports } from "../life/past.ts";
-import { reportedUptime, reportsAbout } from "../life/reports.ts";
-import type { Projections } from "../projections/projections.ts";
-import type { IntakeSource } from "../trust/gate.ts";
-import type { IgnoredTeases } from "../trust/intake.ts";
+} from "../../events/sync-event.ts";
+import type { Ledger } from "../../ledger/ledger-types.ts";
+import { foldLife, provenOnlineMs, unknownLife } from "../../life/fold.ts";
+import { foldInput, type Life, type LifeInput, type Lives, lifeFrom } from "../../life/lives.ts";
+import { pastFromReports } from "../../life/past.ts";
+import { reportedUptime, reportsAbout } from "../../life/reports.ts";
+import type { Projections } from "../../projections/projections.ts";
+import type { IntakeSource } from "../../trust/gate.ts";
+import type { IgnoredTeases } from "../../trust/intake.ts";
 import { type EntryParts, entryOf } from "./event-entries.ts";
 import {
   type Belief,
@@ -25,7 +25,7 @@ import {
   type EventEffect,
   type EventView,
   maxReasonsShown,
-} from "./view.ts";
+} from "./recall-view.ts";
 
 export interface Explanations {
   /** Undefined if the nara does not remember it. */

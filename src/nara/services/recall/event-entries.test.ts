@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { english } from "../base/texts.ts";
-import { newSyncEvent } from "../events/sync-event.ts";
+import { english } from "../../base/texts.ts";
+import { newSyncEvent } from "../../events/sync-event.ts";
 import { descriptionOf, lineOf } from "./event-entries.ts";
 
 test("a backfill of a Go nara is not shown as a restart", () => {

@@ -1,12 +1,12 @@
 /** How an event appears in the timeline and in other lists of a page. */
-import { msOf } from "../base/nanoseconds.ts";
-import type { CurrentTexts, Texts } from "../base/texts.ts";
-import type { EventDescription } from "../events/event-kind.ts";
-import { isEvidence, isNotice, isOwnIdea, socialAction } from "../events/social.ts";
-import { jokeKeyOfReason } from "../events/social-reasons.ts";
-import { actorOf, describeEvent, type SyncEvent, targetOf } from "../events/sync-event.ts";
-import type { Ledger } from "../ledger/ledger-types.ts";
-import type { TimelineEntry } from "./view.ts";
+import { msOf } from "../../base/nanoseconds.ts";
+import type { CurrentTexts, Texts } from "../../base/texts.ts";
+import type { EventDescription } from "../../events/event-kind.ts";
+import { isEvidence, isNotice, isOwnIdea, socialAction } from "../../events/social.ts";
+import { jokeKeyOfReason } from "../../events/social-reasons.ts";
+import { actorOf, describeEvent, type SyncEvent, targetOf } from "../../events/sync-event.ts";
+import type { Ledger } from "../../ledger/ledger-types.ts";
+import type { TimelineEntry } from "./recall-view.ts";
 
 export interface EntryParts {
   readonly myName: string;

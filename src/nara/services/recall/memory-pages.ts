@@ -1,11 +1,11 @@
 /** All events that a nara remembers, page by page, with filters and a search. */
 
-import type { Texts } from "../base/texts.ts";
-import { hasWords } from "../codec/written-text.ts";
-import type { SyncEvent } from "../events/sync-event.ts";
-import type { Ledger } from "../ledger/ledger-types.ts";
+import type { Texts } from "../../base/texts.ts";
+import { hasWords } from "../../codec/written-text.ts";
+import type { SyncEvent } from "../../events/sync-event.ts";
+import type { Ledger } from "../../ledger/ledger-types.ts";
 import { descriptionOf, type EntryParts, entryOf, jokeKeyOfEvent } from "./event-entries.ts";
-import type { MemoryPage, MemoryQuery } from "./view.ts";
+import type { MemoryPage, MemoryQuery } from "./recall-view.ts";
 
 export interface MemoryPageParts extends EntryParts {
   readonly ledger: SearchedLedger;

@@ -1,14 +1,18 @@
 import { expect, test } from "vitest";
-import { msOf, secondsOf } from "../base/nanoseconds.ts";
-import { naraObservation } from "../events/checkpoint.ts";
-import { newSyncEvent } from "../events/sync-event.ts";
-import { createLedger } from "../ledger/ledger.ts";
-import { createProjections } from "../projections/projections.ts";
-import { cloutOrder } from "../services/own-clout/own-clout-view.ts";
-import { addEvent } from "../testing/add-event.ts";
-import { createVirtualClock } from "../testing/virtual-clock.ts";
-import { createWatchedLives } from "../testing/watched-lives.ts";
-import { acquaintance, lifeViewOf } from "./details.ts";
+import { msOf, secondsOf } from "../../base/nanoseconds.ts";
+import { naraObservation } from "../../events/checkpoint.ts";
+import { newSyncEvent } from "../../events/sync-event.ts";
+import type { Coordinate } from "../../identity/barrio.ts";
+import { createLedger } from "../../ledger/ledger.ts";
+import { noLife } from "../../neighbours/life-record.ts";
+import type { Neighbour } from "../../neighbours/neighbour.ts";
+import { zeroStatus } from "../../neighbours/status.ts";
+import { createProjections } from "../../projections/projections.ts";
+import { addEvent } from "../../testing/add-event.ts";
+import { createVirtualClock } from "../../testing/virtual-clock.ts";
+import { createWatchedLives } from "../../testing/watched-lives.ts";
+import { cloutOrder } from "../own-clout/own-clout-view.ts";
+import { acquaintance, distances, lifeViewOf } from "./details.ts";
 
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
 const minute = 60_000_000_000n;
@@ -166,4 +170,27 @@ test("a single tease or a tie makes no best friend", () => {
   expect(bestAfter("ann")).toBeUndefined();
   expect(bestAfter("ann", "ann", "carol", "carol")).toBeUndefined();
   expect(bestAfter("ann", "carol", "carol")).toBe("carol");
+});
+
+const here: Coordinate = { x: 0, y: 0, height: 0, error: 1 };
+const neighbour = (name: string, averageMs: number, place?: Coordinate): Neighbour => ({
+  name,
+  status: { ...zeroStatus, coordinates: place },
+  life: { ...noLife, online: "ONLINE" },
+  ...(averageMs > 0 && { roundTrip: { lastMs: averageMs, averageMs, measuredAtS: 1 } }),
+  greetedMe: false,
+});
+
+test("the nearest neighbour comes first, and a measured distance counts more than an estimate", () => {
+  const found = distances(here, [
+    neighbour("far", 80, { ...here, x: 3 }),
+    neighbour("estimated", 0, { ...here, y: 20 }),
+    neighbour("unknown", 0),
+    neighbour("near", 2),
+  ]);
+  expect(found).toMatchObject([
+    { name: "near", rttMs: 2, isEstimated: false, direction: 0 },
+    { name: "estimated", isEstimated: true, direction: Math.PI / 2 },
+    { name: "far", rttMs: 80, isEstimated: false },
+  ]);
 });

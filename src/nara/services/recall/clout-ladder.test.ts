@@ -1,15 +1,15 @@
 import { expect, test } from "vitest";
-import { secondsOf } from "../base/nanoseconds.ts";
-import { english } from "../base/texts.ts";
-import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
-import { createLedger } from "../ledger/ledger.ts";
-import { noLife } from "../neighbours/life-record.ts";
-import type { Neighbour } from "../neighbours/neighbour.ts";
-import { zeroStatus } from "../neighbours/status.ts";
-import { createProjections } from "../projections/projections.ts";
-import { cloutOrder } from "../services/own-clout/own-clout-view.ts";
-import { addEvent } from "../testing/add-event.ts";
-import { createVirtualClock } from "../testing/virtual-clock.ts";
+import { secondsOf } from "../../base/nanoseconds.ts";
+import { english } from "../../base/texts.ts";
+import { newSyncEvent, type SyncEvent } from "../../events/sync-event.ts";
+import { createLedger } from "../../ledger/ledger.ts";
+import { noLife } from "../../neighbours/life-record.ts";
+import type { Neighbour } from "../../neighbours/neighbour.ts";
+import { zeroStatus } from "../../neighbours/status.ts";
+import { createProjections } from "../../projections/projections.ts";
+import { addEvent } from "../../testing/add-event.ts";
+import { createVirtualClock } from "../../testing/virtual-clock.ts";
+import { cloutOrder } from "../own-clout/own-clout-view.ts";
 import { cloutLadder, type ScoresByGuide } from "./clout-ladder.ts";
 
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };

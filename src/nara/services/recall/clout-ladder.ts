@@ -2,23 +2,22 @@
  * The clout of all naras, in order, with what changed it (`CloutView`), and what neighbours think of this
  * nara. Guides are asked for their opinions, and those of all others are estimated.
  */
-
-import { secondsOf } from "../base/nanoseconds.ts";
-import type { Clock, Guide } from "../base/ports.ts";
-import { waitAtMost } from "../base/retry.ts";
-import type { Texts } from "../base/texts.ts";
-import { describeEvent, mentionsOf, type SyncEvent } from "../events/sync-event.ts";
-import type { Personality } from "../identity/looks.ts";
-import type { Ledger } from "../ledger/ledger-types.ts";
-import { type FactReader, provenOnly } from "../ledger/queries.ts";
-import type { MeshClient } from "../mesh/client.ts";
-import { cloutAnswer } from "../mesh/endpoints/resident-endpoints.ts";
-import { isOnline, type Neighbour } from "../neighbours/neighbour.ts";
-import { type CloutGiver, dependsOnResonance, expectedClout } from "../projections/clout.ts";
-import type { Projections } from "../projections/projections.ts";
-import type { CloutPlace } from "../services/own-clout/own-clout-view.ts";
-import { keepsSocial, remembers, remembersPostcards } from "../trust/personality-filter.ts";
-import type { CloutChange, CloutOpinion, CloutView } from "./view.ts";
+import { secondsOf } from "../../base/nanoseconds.ts";
+import type { Clock, Guide } from "../../base/ports.ts";
+import { waitAtMost } from "../../base/retry.ts";
+import type { Texts } from "../../base/texts.ts";
+import { describeEvent, mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
+import type { Personality } from "../../identity/looks.ts";
+import type { Ledger } from "../../ledger/ledger-types.ts";
+import { type FactReader, provenOnly } from "../../ledger/queries.ts";
+import type { MeshClient } from "../../mesh/client.ts";
+import { cloutAnswer } from "../../mesh/endpoints/resident-endpoints.ts";
+import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
+import { type CloutGiver, dependsOnResonance, expectedClout } from "../../projections/clout.ts";
+import type { Projections } from "../../projections/projections.ts";
+import { keepsSocial, remembers, remembersPostcards } from "../../trust/personality-filter.ts";
+import type { CloutPlace } from "../own-clout/own-clout-view.ts";
+import type { CloutChange, CloutOpinion, CloutView } from "./recall-view.ts";
 
 export interface CloutLadderParts {
   readonly myName: string;
