@@ -5,7 +5,7 @@
 import { expect, test } from "vitest";
 import type { DropReason } from "../../src/nara/base/drops.ts";
 import { newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
-import { createRound } from "../../src/nara/services/checkpoints/proposer.ts";
+import { createRound } from "../../src/nara/services/checkpoints/voting.ts";
 import {
   alice,
   allSources,

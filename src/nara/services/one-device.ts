@@ -99,7 +99,7 @@ export const openingTopic = (publicKey: string): string => `nara/opening/${hashI
  * it. Its topic contains a hash of the soul's public key, so other naras never receive it. The
  * reference does not know it.
  */
-export function openingMessage(me: Pick<Self, "name" | "publicKey">): Behaviour<Opening> {
+function openingMessage(me: Pick<Self, "name" | "publicKey">): Behaviour<Opening> {
   const topic = openingTopic(me.publicKey);
   const envelope: Envelope<Opening> = {
     id: ({ payload }) => hashId(signedText(payload)),

@@ -37,8 +37,8 @@ export type {
 export type { ZineCounts } from "../services/gossip/gossip.ts";
 export type { RecoveryView } from "../services/history/history.ts";
 export type { OwnCloutView } from "../services/own-clout/own-clout-view.ts";
+export type { Accountable } from "../services/postcards/chain.ts";
 export type {
-  Accountable,
   CarriedPostcard,
   PostcardHome,
   PostcardHop,

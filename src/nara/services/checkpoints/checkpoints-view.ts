@@ -1,6 +1,6 @@
 /** What the page shows about checkpoints. */
 import { type Attestation, type CheckpointVote, voteWindowS } from "./messages.ts";
-import type { Round } from "./proposer.ts";
+import type { Round } from "./voting.ts";
 
 /**
  * Votes about this nara, and its votes about others (docs/reference/protocol/mesh-runtime-checkpoints.md §5).

@@ -14,7 +14,6 @@
  * - No two proposals have the same time. Signatures do not cover the round, so the time tells the rounds apart.
  */
 
-import type { DropReason } from "../../base/drops.ts";
 import { minCheckpointIntervalS } from "../../base/limits.ts";
 import { nsPerS } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
@@ -34,7 +33,7 @@ import {
   vote,
   voteWindowS,
 } from "./messages.ts";
-import { findAgreement, trimmedMeans, votesNeeded } from "./voting.ts";
+import { createRound, findAgreement, type Round, trimmedMeans, votesNeeded } from "./voting.ts";
 
 export interface ProposerParts {
   readonly schedule: CheckpointSchedule;
@@ -45,13 +44,6 @@ export interface ProposerParts {
   /** Why the figures of this nara may be out of date; undefined if they are not. */
   whyOutOfDate(): "notConnected" | "justStarted" | "wasDisconnected" | undefined;
   onChange(): void;
-}
-
-export interface Proposer {
-  start(): void;
-  /** Proposes now. A refusal is a sentence for people. */
-  ask(): Outcome<void>;
-  ballot(): BallotView | null;
 }
 
 type ProposerState =
@@ -72,7 +64,7 @@ const checkPeriodS = 60;
 /** Number of online neighbours that a proposal needs (§5). */
 const neighboursNeeded = votesNeeded + 1;
 
-export function createProposer(nara: ServiceContext, parts: ProposerParts): Proposer {
+export function createProposer(nara: ServiceContext, parts: ProposerParts) {
   const { me, clock } = nara;
   const { schedule, figuresOf, isTrusted } = parts;
   const nowS = (): number => Number(clock.nowNs() / nsPerS);
@@ -211,7 +203,7 @@ export function createProposer(nara: ServiceContext, parts: ProposerParts): Prop
   };
 
   return {
-    start() {
+    start(): void {
       nara.on(vote, ({ payload, fromId }) => count(payload, nara.keyring.keyOfId(fromId) ?? ""));
       nara.onPlazaOpen(() => {
         const round = openRound();
@@ -219,59 +211,11 @@ export function createProposer(nara: ServiceContext, parts: ProposerParts): Prop
       });
       if (schedule !== "when-asked") followSchedule();
     },
+    /** Proposes now. A refusal is a sentence for people. */
     ask,
-    ballot: () =>
+    ballot: (): BallotView | null =>
       state.round === undefined
         ? null
         : ballotView(state.round, (state.is === "idle" && state.outcome) || null),
-  };
-}
-
-/**
- * When a round has this many votes, only those of trusted naras still count. A checkpoint
- * contains only ten signatures (§5).
- */
-const maxVotes = 500;
-
-export type Round = ReturnType<typeof createRound>;
-
-/**
- * A round: a proposal of this nara, and the votes on it, one for each nara
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §5, Collect; Weaknesses 3).
- */
-export function createRound(
-  proposal: Proposal,
-  expected: number,
-  isTrusted: (name: string) => boolean,
-) {
-  const votes: CheckpointVote[] = [];
-  const seen = new Set<string>();
-  return {
-    proposal,
-    /**
-     * Number of online neighbours whose votes can be verified. When as many trusted naras have
-     * voted, the round ends.
-     */
-    expected,
-    /** In order of arrival. */
-    votes: (): readonly CheckpointVote[] => votes,
-    /**
-     * Counts a verified vote.
-     *
-     * @param publicKey of the voter. One key must not vote under two ids
-     * @returns the reason if it does not count
-     */
-    count(vote: CheckpointVote, publicKey: string): DropReason | undefined {
-      const { as_of_time, round } = proposal;
-      if (vote.proposal_ts !== as_of_time || vote.round !== round) return "stale";
-      // The signature covers this field, but not `proposal_ts`.
-      if (vote.as_of_time !== as_of_time) return "stale";
-      const marks = [`name ${vote.attester}`, `id ${vote.attester_id}`, `key ${publicKey}`];
-      if (marks.some((mark) => seen.has(mark))) return "repeated_voter";
-      if (votes.length >= maxVotes && !isTrusted(vote.attester)) return "rate_limited";
-      for (const mark of marks) seen.add(mark);
-      votes.push(vote);
-      return undefined;
-    },
   };
 }

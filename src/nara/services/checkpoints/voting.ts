@@ -1,9 +1,10 @@
 /**
- * The rules of a vote, as pure functions: how a nara votes on a proposal, and what the votes of a round
+ * The rules of a vote: how a nara votes on a proposal, which votes count in a round, and what they
  * agree on (docs/reference/protocol/mesh-runtime-checkpoints.md §5: Vote, Consensus, Round 2). Only the signed
  * part of a vote counts, so the unsigned field `approved` is ignored.
  */
 
+import type { DropReason } from "../../base/drops.ts";
 import { canonicalBase64 } from "../../codec/base64.ts";
 import { type CheckpointPayload, voterTolerance } from "../../events/checkpoint.ts";
 import { trimmedMean } from "../../projections/trimmed-mean.ts";
@@ -144,3 +145,52 @@ export const isNear = (one: bigint, other: bigint, by: bigint): boolean =>
 
 const compareTexts = (one: string, other: string): number =>
   one < other ? -1 : one > other ? 1 : 0;
+
+/**
+ * When a round has this many votes, only those of trusted naras still count. A checkpoint
+ * contains only ten signatures (§5).
+ */
+const maxVotes = 500;
+
+export type Round = ReturnType<typeof createRound>;
+
+/**
+ * A round: a proposal of this nara, and the votes on it, one for each nara
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §5, Collect; Weaknesses 3).
+ */
+export function createRound(
+  proposal: Proposal,
+  expected: number,
+  isTrusted: (name: string) => boolean,
+) {
+  const votes: CheckpointVote[] = [];
+  const seen = new Set<string>();
+  return {
+    proposal,
+    /**
+     * Number of online neighbours whose votes can be verified. When as many trusted naras have
+     * voted, the round ends.
+     */
+    expected,
+    /** In order of arrival. */
+    votes: (): readonly CheckpointVote[] => votes,
+    /**
+     * Counts a verified vote.
+     *
+     * @param publicKey of the voter. One key must not vote under two ids
+     * @returns the reason if it does not count
+     */
+    count(vote: CheckpointVote, publicKey: string): DropReason | undefined {
+      const { as_of_time, round } = proposal;
+      if (vote.proposal_ts !== as_of_time || vote.round !== round) return "stale";
+      // The signature covers this field, but not `proposal_ts`.
+      if (vote.as_of_time !== as_of_time) return "stale";
+      const marks = [`name ${vote.attester}`, `id ${vote.attester_id}`, `key ${publicKey}`];
+      if (marks.some((mark) => seen.has(mark))) return "repeated_voter";
+      if (votes.length >= maxVotes && !isTrusted(vote.attester)) return "rate_limited";
+      for (const mark of marks) seen.add(mark);
+      votes.push(vote);
+      return undefined;
+    },
+  };
+}

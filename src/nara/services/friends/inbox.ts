@@ -157,7 +157,7 @@ export interface MailContext {
  * @param mail its signature and the name of its sender must have been verified
  * @returns whether the sender is owed a receipt, which is also the case for a duplicate
  */
-export function applyMail(mail: Mail, context: MailContext): boolean {
+function applyMail(mail: Mail, context: MailContext): boolean {
   const { userData, conversations, transaction, receivedAtMs } = context;
   const { id, from, content, sequence } = mail;
   if (isBlocked(userData, from.key)) return false;

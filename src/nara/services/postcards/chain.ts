@@ -17,7 +17,6 @@ import { encodeGo, list, struct, text, type ValueOf } from "../../codec/go-types
 import { utf8 } from "../../codec/utf8.ts";
 import { stamps } from "../../events/social-reasons.ts";
 import { type Postcard, postcardHop } from "../../mesh/wire/protocol.ts";
-import type { Accountable } from "./postcards-view.ts";
 
 export type Hop = ValueOf<typeof postcardHop>;
 
@@ -51,7 +50,7 @@ export const hopText = (card: Postcard, previous: readonly Hop[], nara: string):
     current_nara: nara,
   });
 
-export const hopDigest = (card: Postcard, previous: readonly Hop[], nara: string): Uint8Array =>
+const hopDigest = (card: Postcard, previous: readonly Hop[], nara: string): Uint8Array =>
   sha256(hopText(card, previous, nara));
 
 /** The stamp for a number of earlier hops. */
@@ -130,6 +129,15 @@ export const signAsAuthor = (card: Postcard, keyPair: Pick<KeyPair, "sign">): Po
   ...card,
   id: card.id + encodeBase64(keyPair.sign(signedBytes(card))),
 });
+
+/** The nara that answers for a postcard. The name on the card is never shown unless it is proven. */
+export interface Accountable {
+  readonly name: string;
+  /** The public key that proved it, in base64. */
+  readonly key: string;
+  /** `forwarder`: the author is unproven, and this nara was the first to sign the card. */
+  readonly role: "author" | "forwarder";
+}
 
 export interface AuthorshipDeps {
   readonly verify: Crypto["verify"];

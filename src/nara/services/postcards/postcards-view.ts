@@ -3,7 +3,7 @@
 import { encodeGo } from "../../codec/go-types.ts";
 import { cleanText } from "../../codec/written-text.ts";
 import { type Postcard, postcard } from "../../mesh/wire/protocol.ts";
-import { hopsOf } from "./chain.ts";
+import { type Accountable, hopsOf } from "./chain.ts";
 import { type Journeys, journeyTimeoutMs } from "./journeys.ts";
 
 /** The postcards of this nara (docs/reference/protocol/mesh-runtime-checkpoints.md §2). */
@@ -16,15 +16,6 @@ export interface PostcardsView {
   readonly carried: number;
   /** The latest of them, the newest first. */
   readonly carriedCards: readonly CarriedPostcard[];
-}
-
-/** The nara that answers for a postcard. The name on the card is never shown unless it is proven. */
-export interface Accountable {
-  readonly name: string;
-  /** The public key that proved it, in base64. */
-  readonly key: string;
-  /** `forwarder`: the author is unproven, and this nara was the first to sign the card. */
-  readonly role: "author" | "forwarder";
 }
 
 /** A postcard of another nara, which this one has passed on. */

@@ -33,7 +33,7 @@ import { coordinatesService } from "../coordinates.ts";
 import type { Delivery } from "../gossip/direct.ts";
 import { presenceService } from "../presence/presence.ts";
 import { socialService } from "../social/social.ts";
-import { findAccountable, hopsOf, newPostcard, signAsAuthor } from "./chain.ts";
+import { type Accountable, findAccountable, hopsOf, newPostcard, signAsAuthor } from "./chain.ts";
 import {
   buzzOfHomecoming,
   buzzOfPassing,
@@ -45,7 +45,7 @@ import {
   whyInvalidMessage,
 } from "./journeys.ts";
 import { journeyComplete, noticeOf } from "./notice.ts";
-import { type Accountable, createPostcardHistory } from "./postcards-view.ts";
+import { createPostcardHistory } from "./postcards-view.ts";
 import {
   type CarrierCandidate,
   forwardText,

@@ -27,13 +27,13 @@ export interface RankedCandidate extends Candidate {
 }
 
 /** Sorts the most reliable candidate first. */
-export const byReliability = (one: RankedCandidate, other: RankedCandidate): number =>
+const byReliability = (one: RankedCandidate, other: RankedCandidate): number =>
   other.onlineMinutes - one.onlineMinutes || one.lot - other.lot;
 
 /** In a young network, a few minutes of difference mean nothing. */
 const marginMinutes = 10;
 
-export const isMuchMoreReliable = (one: Candidate, other: Candidate): boolean =>
+const isMuchMoreReliable = (one: Candidate, other: Candidate): boolean =>
   one.onlineMinutes > 2 * other.onlineMinutes + marginMinutes;
 
 /**
