@@ -99,9 +99,7 @@ const isMethod = (name: string): name is ApiMethod => Object.hasOwn(apiMethods, 
 
 type RemotePresence = ApiResult<"directory.presence">[number];
 
-export interface DirectoryDeps {
-  /** The key that has proven this name. */
-  ownerOf(name: string): Promise<string | undefined>;
+interface DirectoryDeps extends Pick<MailDeps, "ownerOf"> {
   /** What the residents know about a nara. Without `village`, it lives in the first one. */
   lookUp(
     name: string,

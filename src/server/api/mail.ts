@@ -26,7 +26,6 @@ import type { NaraSet } from "../erasure/purge.ts";
 import { dayOf, growthOf } from "../store/capacity.ts";
 import { createKeyQueues } from "../store/key-queues.ts";
 import { decodeJson, encodeJson, type Store, tables, type WriteResult } from "../store/store.ts";
-import type { DirectoryDeps } from "./api.ts";
 import {
   type ApiCaller,
   type ApiHandlers,
@@ -47,7 +46,9 @@ export interface UnseenMail {
   readonly legacyPush?: string | undefined;
 }
 
-export interface MailDeps extends Pick<DirectoryDeps, "ownerOf"> {
+export interface MailDeps {
+  /** The key that has proven this name. */
+  ownerOf(name: string): Promise<string | undefined>;
   readonly store: Store;
   readonly clock: Pick<Clock, "nowNs">;
   readonly notifications: Pick<MailNotifications, "send">;
