@@ -75,7 +75,7 @@ const toRgb = (l: number, c: number, h: number): Rgb => {
 const inGamut = (rgb: Rgb): boolean => rgb.every((part) => part >= -0.001 && part <= 1.001);
 
 /** A number from 0 to 1 as two hexadecimal digits. */
-export const toByte = (part: number): string =>
+const toByte = (part: number): string =>
   Math.round(clamp(part, 0, 1) * 255)
     .toString(16)
     .padStart(2, "0");

@@ -77,11 +77,6 @@ export const maxAnsweringBurstMs = 10_000;
  */
 export const maxCallers = 5_000;
 /**
- * A nara that has been known for less time is new. Keys cost nothing, so all new naras together get
- * only a part of what a nara does for others.
- */
-export const newForMs = 600_000;
-/**
  * Messages that wait until the id of a nara named in them is known. Five votes decide a checkpoint,
  * and each nara gets one checkpoint a day, so 64 are enough for 500 naras.
  */

@@ -227,7 +227,7 @@ const chromaStep = 0.88;
  * Returns `#RRGGBB` in upper case. If the colour is outside sRGB, its chroma is reduced, but not
  * the tint.
  */
-export function tintedHex(colour: OklchColour, tint: Tint): string {
+function tintedHex(colour: OklchColour, tint: Tint): string {
   const angle = colour.hue * (Math.PI / 180);
   const a = colour.chroma * Math.cos(angle);
   const b = colour.chroma * Math.sin(angle);

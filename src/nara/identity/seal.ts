@@ -33,7 +33,7 @@ export type UnsealRefusal =
 export interface Vault {
   seal(plaintext: Uint8Array): Sealed;
   open(sealed: Sealed): Outcome<Uint8Array, UnsealRefusal>;
-  /** Decrypts what another nara has sealed for this one (hpke.ts). Undefined if it cannot. */
+  /** Decrypts what another nara has sealed for this one ({@link sealFor}). Undefined if it cannot. */
   openFromOther(sealed: Uint8Array): Promise<Uint8Array | undefined>;
 }
 

@@ -83,7 +83,7 @@ export function createResidentMesh(deps: ResidentMeshDeps) {
       });
     } finally {
       isAsking = false;
-      // In the next turn, the resident has begun to verify the events (mesh-transport.ts).
+      // In the next turn, the resident has begun to verify the events (`askForList`).
       setImmediate(async () => {
         await verified;
         hold(0);

@@ -4,7 +4,7 @@
  */
 
 /** The colours of all drawn things: what creatures wear, and what grows beside them. */
-export const paints = {
+const paints = {
   red: "#f0605d",
   orange: "#ff9f4a",
   yellow: "#ffd45e",
