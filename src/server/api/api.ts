@@ -32,7 +32,7 @@ import {
 } from "./sync.ts";
 
 export interface ApiDeps
-  extends DirectoryDeps,
+  extends LookUpDeps,
     Pick<ReportDeps, "crypto" | "log">,
     Pick<MailDeps, "notify" | "erasures" | "refusesFriendRequests">,
     Pick<RegistrarDeps, "villageOf"> {
@@ -99,7 +99,7 @@ const isMethod = (name: string): name is ApiMethod => Object.hasOwn(apiMethods, 
 
 type RemotePresence = ApiResult<"directory.presence">[number];
 
-interface DirectoryDeps extends Pick<MailDeps, "ownerOf"> {
+interface LookUpDeps extends Pick<MailDeps, "ownerOf"> {
   /** What the residents know about a nara. Without `village`, it lives in the first one. */
   lookUp(
     name: string,
@@ -108,7 +108,7 @@ interface DirectoryDeps extends Pick<MailDeps, "ownerOf"> {
 
 /** Look-ups of naras in any village. */
 const createDirectoryHandlers = (
-  deps: DirectoryDeps,
+  deps: LookUpDeps,
 ): ApiHandlers<"directory.owners" | "directory.presence"> => ({
   "directory.owners": ({ names }, caller) =>
     lookUpAll(names, caller, async (name) => {

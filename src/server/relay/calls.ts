@@ -16,6 +16,13 @@ import { authorityOfMeshIp } from "../base/network-address.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { MemoryHold, Source } from "../entry/sources.ts";
 
+/** A call to a nara at another server. Never rejects. */
+export type Egress = (
+  caller: { readonly name: string; readonly source: Source },
+  head: RequestHead,
+  body: Uint8Array,
+) => Promise<CallResult>;
+
 /** What an open call takes besides its bodies: its heads, its objects and its timers. */
 const bytesPerCall = 32 * 1024;
 

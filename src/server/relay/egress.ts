@@ -24,7 +24,7 @@ import { limits } from "../base/limits.ts";
 import { type Authority, parseAuthority } from "../base/network-address.ts";
 import type { Source, Sources } from "../entry/sources.ts";
 import type { NaraKey } from "../plaza/kept-chaus.ts";
-import { fieldsFromRaw, forwardedFields } from "./calls.ts";
+import { type Egress, fieldsFromRaw, forwardedFields } from "./calls.ts";
 import type { Announcements } from "./directory.ts";
 import {
   type EgressHint,
@@ -43,13 +43,6 @@ interface EgressDeps extends Pick<ServerContext, "clock" | "metrics"> {
   readonly hint: EgressHint;
   localAddressOf(name: string, remote: string): string | undefined;
 }
-
-/** Never rejects. */
-export type Egress = (
-  caller: { readonly name: string; readonly source: Source },
-  head: RequestHead,
-  body: Uint8Array,
-) => Promise<CallResult>;
 
 interface PingedNara extends NaraKey {
   readonly body: Uint8Array;

@@ -22,8 +22,7 @@ import { closeCode } from "../entry/connection.ts";
 import type { Source } from "../entry/sources.ts";
 import type { NaraKey } from "../plaza/kept-chaus.ts";
 import type { MeshAddresses, TunnelRefusal } from "./addresses.ts";
-import { callOnBus, forwardedFields, serveOnBus } from "./calls.ts";
-import type { Egress } from "./egress.ts";
+import { callOnBus, type Egress, forwardedFields, serveOnBus } from "./calls.ts";
 
 export interface NaraInVillage extends NaraKey {
   readonly village: number;
