@@ -11,7 +11,7 @@ import { createCanvas, loadImage } from "@napi-rs/canvas";
 import { auraOf } from "../src/nara/identity/aura.ts";
 import { personalityOf } from "../src/nara/identity/identity.ts";
 import { bindSoul, formatSoul } from "../src/nara/identity/soul.ts";
-import { trendEmojis } from "../src/nara/neighbours/trend.ts";
+import { trendEmojis } from "../src/nara/neighbours/status.ts";
 import { type CreatureLooks, creatureSvg } from "../src/shared/creature/drawing.ts";
 import { moods, temperOf } from "../src/shared/creature/face.ts";
 

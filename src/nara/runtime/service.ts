@@ -267,7 +267,7 @@ export interface ServiceDeclaration<Api, Needed extends Needs, Context> {
   readonly needs?: Needed;
   /** The kinds of messages that it sends or receives. Their answers and all events are known anyway. */
   readonly messages?: readonly Behaviour[];
-  /** The shortest time between two updates of its views. The default is 50 ms. */
+  /** The shortest time between two updates of its views. The default is 50 ms. With 0, each one is sent synchronously. */
   readonly viewIntervalMs?: number;
   setup(
     nara: Context,

@@ -29,7 +29,6 @@ import { preferencesService } from "./user-data/preferences.ts";
 import { recoveryKeysService } from "./user-data/recovery-keys.ts";
 import { syncService } from "./user-data/sync.ts";
 
-/** @param connected services that need other services. nara-services.ts creates them */
 /** They start in this order, and stop in reverse order. The order of `setup` follows from their `needs`. */
 const builtInServices = [
   oneDeviceService,

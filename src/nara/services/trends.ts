@@ -7,7 +7,13 @@ import { shuffled } from "../base/random.ts";
 import { monthAt, vibeOf } from "../identity/barrio.ts";
 import { founderOf, type Personality, trendNameOf } from "../identity/looks.ts";
 import { isOnline, type Neighbour } from "../neighbours/neighbour.ts";
-import { isValidTrend, noTrend, type Trend, trendEmojis, validEmoji } from "../neighbours/trend.ts";
+import {
+  isValidTrend,
+  noTrend,
+  type Trend,
+  trendEmojis,
+  validEmoji,
+} from "../neighbours/status.ts";
 import { builtInService, type TimelineNote } from "../runtime/service.ts";
 import { presenceService } from "./presence/presence.ts";
 

@@ -73,13 +73,18 @@ export function createViewFeed({ identity, clock, texts, runtime }: ViewFeedDeps
    */
   const serviceChanged = (service: Service): void => {
     if (watchers.size === 0 || scheduled.has(service)) return;
+    const { viewIntervalMs = defaultViewIntervalMs } = service;
+    const send = (): void => notify(readViews(runtime.apiOf(service)));
+    if (viewIntervalMs === 0) {
+      send();
+      return;
+    }
     scheduled.add(service);
     const waitMs = Math.max(0, (pausedUntilMs.get(service) ?? 0) - clock.monotonicMs());
     clock.after(waitMs, () => {
       scheduled.delete(service);
-      const { viewIntervalMs = defaultViewIntervalMs } = service;
       pausedUntilMs.set(service, clock.monotonicMs() + viewIntervalMs);
-      notify(readViews(runtime.apiOf(service)));
+      send();
     });
   };
   const nowMs = (): number => msOf(clock.nowNs());

@@ -4,7 +4,7 @@ import { sha256 } from "#sha256";
 import { auraOf } from "../../nara/identity/aura.ts";
 import { personalityOf } from "../../nara/identity/identity.ts";
 import { bindSoul, formatSoul } from "../../nara/identity/soul.ts";
-import { trendEmojis } from "../../nara/neighbours/trend.ts";
+import { trendEmojis } from "../../nara/neighbours/status.ts";
 import { hexToOklch, type Oklch } from "../oklch.ts";
 import { type TokenName, tokensFromAura } from "../tokens.ts";
 import { type CreatureLooks, creatureColours, creatureSvg, hueNameOf } from "./drawing.ts";

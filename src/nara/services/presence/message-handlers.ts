@@ -18,8 +18,7 @@ import {
   isOnline,
   type Neighbour,
 } from "../../neighbours/neighbour.ts";
-import type { HostStats, NaraStatus } from "../../neighbours/status.ts";
-import { withoutBadTrend } from "../../neighbours/trend.ts";
+import { type HostStats, type NaraStatus, withoutBadTrend } from "../../neighbours/status.ts";
 import type { Message } from "../../runtime/behaviour.ts";
 import type { EventArrival } from "../../runtime/service.ts";
 import { type Howdy, namesInHowdy } from "./howdy.ts";

@@ -25,8 +25,12 @@ import {
   startingBuzz,
 } from "../../neighbours/buzz.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
-import { type NaraStatus, type StashFigures, zeroStatus } from "../../neighbours/status.ts";
-import type { Trend } from "../../neighbours/trend.ts";
+import {
+  type NaraStatus,
+  type StashFigures,
+  type Trend,
+  zeroStatus,
+} from "../../neighbours/status.ts";
 import type { RoundTrips } from "../../projections/projections.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { Neighbourhood } from "./neighbourhood.ts";

@@ -32,7 +32,7 @@ import { isForgettable } from "../../life/lives.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
 import { averageRtt } from "../../neighbours/life-record.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
-import { noTrend } from "../../neighbours/trend.ts";
+import { noTrend } from "../../neighbours/status.ts";
 import { type ApiOf, builtInService } from "../../runtime/service.ts";
 import { createAnnouncer } from "./announcer.ts";
 import { createHowdyCoordinator } from "./howdy-coordinator.ts";

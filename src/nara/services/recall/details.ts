@@ -1,4 +1,4 @@
-/** Answers for the pages about clout, the map, single naras and events. */
+/** The details that pages show about single naras and the map. They are computed on request. */
 
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import type { Clock } from "../../base/ports.ts";
@@ -21,61 +21,9 @@ import {
   type CloutLadderParts,
   canGuessOpinions,
   cloutAccordingTo,
-  cloutLadder,
-  createGuideOpinions,
-  type GuideOpinionsParts,
   type ScoresByGuide,
 } from "./clout-ladder.ts";
-import { createExplanations, type Explanations, type ExplanationsParts } from "./explanations.ts";
-import { type MemoryPageParts, memoryPage } from "./memory-pages.ts";
-import type {
-  AcquaintanceView,
-  CloutView,
-  DistanceView,
-  LifeView,
-  MemoryPage,
-  MemoryQuery,
-} from "./recall-view.ts";
-
-export interface Details extends Explanations {
-  page(query: MemoryQuery): MemoryPage;
-  /** The proven checkpoints about a nara, the latest first. */
-  checkpoints(name: string): readonly CheckpointView[];
-  clout(): Promise<CloutView>;
-  acquaintance(name: string): Promise<AcquaintanceView>;
-  life(name: string): LifeView;
-  /** The online neighbours, the nearest first. */
-  distances(): readonly DistanceView[];
-}
-
-export type DetailsParts = LifeParts &
-  AcquaintanceParts &
-  ChainParts &
-  CloutLadderParts &
-  ExplanationsParts &
-  GuideOpinionsParts &
-  MemoryPageParts & {
-    /** The place of this nara on the map of round trips. */
-    place(): Coordinate | undefined;
-  };
-
-export function createDetails(parts: DetailsParts): Details {
-  const askGuidesAmong = createGuideOpinions(parts);
-  const onlineNames = () =>
-    parts
-      .neighbours()
-      .filter(isOnline)
-      .map(({ name }) => name);
-  return {
-    ...createExplanations(parts),
-    page: (query) => memoryPage(query, parts),
-    checkpoints: (name) => chainOf(parts, name),
-    clout: async () => cloutLadder(parts, parts.texts(), await askGuidesAmong(onlineNames())),
-    acquaintance: async (name) => acquaintance(name, parts, await askGuidesAmong([name])),
-    life: (name) => lifeViewOf(name, parts),
-    distances: () => distances(parts.place(), parts.neighbours()),
-  };
-}
+import type { AcquaintanceView, DistanceView, LifeView } from "./recall-view.ts";
 
 export interface AcquaintanceParts {
   readonly myName: string;

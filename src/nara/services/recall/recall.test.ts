@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { msOf } from "../../base/nanoseconds.ts";
-import { accept } from "../../base/outcome.ts";
 import { alwaysEnglish } from "../../base/texts.ts";
 import { newSyncEvent, type SyncEvent } from "../../events/sync-event.ts";
 import type { MemoryMode } from "../../identity/host.ts";
@@ -10,8 +9,8 @@ import { addEvent } from "../../testing/add-event.ts";
 import { createVirtualClock } from "../../testing/virtual-clock.ts";
 import { createWatchedLives } from "../../testing/watched-lives.ts";
 import { createIgnoredTeases } from "../../trust/intake.ts";
-import { createDetails, type DetailsParts } from "./details.ts";
-import { memoryView } from "./recall.ts";
+import { createExplanations } from "./explanations.ts";
+import { memoryPage, memoryView } from "./recall.ts";
 import { type MemoryQuery, maxReasonsShown, type TimelineEntry } from "./recall-view.ts";
 
 const s = 1_000_000_000n;
@@ -26,20 +25,10 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
   const { lives, passUntil } = createWatchedLives(msOf(clock.nowNs()), { ledger });
   const ignoredTeases = createIgnoredTeases("me");
   for (const event of events) addEvent(ledger, event);
-  const parts: DetailsParts = {
+  const parts = {
     texts: alwaysEnglish,
     ...{ myName: "ann", clock, ledger, lives, projections, ignoredTeases },
-    neighbours: () => [],
-    mesh: {
-      guides: () => [],
-      client: { askGuide: async (_, __, answer) => accept(answer.zero()) },
-    },
-    keyring: { nameOfId: () => undefined },
-    trust: { tierOf: () => "trusted" },
-    place: () => undefined,
-    cloutOrder: () => [],
-    arrivalOf: () => ({ path: "zine", from: "bob" }),
-    giver,
+    arrivalOf: () => ({ path: "zine" as const, from: "bob" }),
   };
   return {
     clock,
@@ -47,7 +36,11 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
     lives,
     passUntil,
     ignoredTeases,
-    recall: { ...createDetails(parts), memory: (mode: MemoryMode) => memoryView(ledger, mode) },
+    recall: {
+      ...createExplanations(parts),
+      page: (query: MemoryQuery) => memoryPage(query, parts),
+      memory: (mode: MemoryMode) => memoryView(ledger, mode),
+    },
   };
 }
 

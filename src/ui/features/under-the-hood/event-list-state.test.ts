@@ -4,7 +4,7 @@ import { accept, type Outcome } from "../../../nara/base/outcome.ts";
 import { alwaysEnglish } from "../../../nara/base/texts.ts";
 import { newSyncEvent } from "../../../nara/events/sync-event.ts";
 import { createLedger } from "../../../nara/ledger/ledger.ts";
-import { memoryPage } from "../../../nara/services/recall/memory-pages.ts";
+import { memoryPage } from "../../../nara/services/recall/recall.ts";
 import { addEvent } from "../../../nara/testing/add-event.ts";
 import type { MemoryPage, MemoryQuery, TimelineEntry } from "../../../nara/view/view.ts";
 import { withJoke } from "../../base/spoken-lines.ts";
