@@ -5,6 +5,7 @@
  * Clean a text before it is signed, or when it is shown. Never clean it between signing and verifying.
  */
 import { maxStringBytes } from "../base/limits.ts";
+import type { Texts } from "../base/texts.ts";
 import { utf8Length } from "./utf8.ts";
 
 export interface TextLimit {
@@ -78,6 +79,13 @@ export const nicknameLimit: TextLimit = { characters: 32, bytes: 1024 };
  * one message on the plaza.
  */
 export const postcardLimit: TextLimit = { characters: 280, bytes: maxStringBytes };
+
+/** A sentence for the writer if the text of a postcard is invalid, else undefined. */
+export function whyInvalidMessage(message: string, { refusals }: Texts): string | undefined {
+  if (isBlank(cleanText(message))) return refusals.emptyPostcard;
+  const over = excessCharacters(cleanText(message), postcardLimit);
+  return over === 0 ? undefined : refusals.longPostcard(postcardLimit.characters, over);
+}
 
 /** The bytes are enough for 1,000 characters of any script, or as many flags. */
 export const letterLimit: TextLimit = { characters: 1000, bytes: 8000 };

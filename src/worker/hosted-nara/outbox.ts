@@ -17,10 +17,9 @@ import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
-import { cleanText } from "../../nara/codec/written-text.ts";
+import { cleanText, whyInvalidMessage } from "../../nara/codec/written-text.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { Nara } from "../../nara/nara.ts";
-import { whyInvalidMessage } from "../../nara/services/postcards/journeys.ts";
 import type { KeyValues } from "../storage/database.ts";
 
 export interface KeptPostcard {

@@ -9,9 +9,7 @@ import { maxFieldBytes, maxPostcardHops, maxStringBytes } from "../../base/limit
 import { nsPerS } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Crypto, KeyPair } from "../../base/ports.ts";
-import type { Texts } from "../../base/texts.ts";
 import { utf8Length } from "../../codec/utf8.ts";
-import { cleanText, excessCharacters, isBlank, postcardLimit } from "../../codec/written-text.ts";
 import type { SocialPayload } from "../../events/social.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
@@ -189,11 +187,4 @@ export async function receivePostcard(
   if (isHome) journeys.complete(signed);
   else journeys.addPending({ id: card.id, author, sinceMs: parts.monotonicMs() });
   return accept({ card: signed, isHome });
-}
-
-/** A sentence for the writer if the text is invalid, else undefined. */
-export function whyInvalidMessage(message: string, { refusals }: Texts): string | undefined {
-  if (isBlank(cleanText(message))) return refusals.emptyPostcard;
-  const over = excessCharacters(cleanText(message), postcardLimit);
-  return over === 0 ? undefined : refusals.longPostcard(postcardLimit.characters, over);
 }

@@ -21,7 +21,7 @@ import { english, type Texts, withDetail } from "../../base/texts.ts";
 import { lowestTier, trustTiers } from "../../base/tiers.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { decodeBase64 } from "../../codec/base64.ts";
-import { cleanText } from "../../codec/written-text.ts";
+import { cleanText, whyInvalidMessage } from "../../codec/written-text.ts";
 import { social } from "../../events/social.ts";
 import { type Stamp, stamps } from "../../events/social-reasons.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
@@ -42,7 +42,6 @@ import {
   journeyPayload,
   journeySweepMs,
   receivePostcard,
-  whyInvalidMessage,
 } from "./journeys.ts";
 import { journeyComplete, noticeOf } from "./notice.ts";
 import { createPostcardHistory } from "./postcards-view.ts";
