@@ -14,7 +14,7 @@ import type { Ledger } from "../../ledger/ledger-types.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
 import { builtInService } from "../../runtime/service.ts";
 import { command, type SchemasOf, shortText } from "../../runtime/service-api.ts";
-import { coordinatesService } from "../coordinates.ts";
+import { coordinatesService } from "../coordinates/coordinates.ts";
 import { ownCloutService } from "../own-clout/own-clout.ts";
 import { cloutLadder, createGuideOpinions } from "./clout-ladder.ts";
 import { acquaintance, chainOf, distances, lifeViewOf } from "./details.ts";
