@@ -6,7 +6,6 @@ export * from "./home.ts";
 export * from "./nara.ts";
 export * from "./neighbours.ts";
 export * from "./notifications.ts";
-export * from "./people.ts";
 export * from "./post.ts";
 export * from "./scene.ts";
 export * from "./settings.ts";
