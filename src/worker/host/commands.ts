@@ -21,8 +21,8 @@ import {
   type SchemasOf,
   shortText,
 } from "../../nara/runtime/service-api.ts";
+import { parseSnapshot } from "../../nara/services/backup.ts";
 import type { ServiceCommands } from "../../nara/services/service-list.ts";
-import { parseSnapshot } from "../../nara/services/user-data/backup.ts";
 import type { NaraLooks } from "../../nara/view/view.ts";
 import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
 import { exportEvents, importEvents } from "../storage/event-files.ts";

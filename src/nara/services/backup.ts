@@ -1,15 +1,15 @@
 /** Exports and imports all user data, for backup files. Also migrates the formats of version 0.2. */
 
 import * as v from "valibot";
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
-import { parseJsonAs } from "../../base/schemas.ts";
-import type { Texts } from "../../base/texts.ts";
-import { builtInService } from "../../runtime/service.ts";
-import { command } from "../../runtime/service-api.ts";
-import { recordSchema } from "../../user-data/records.ts";
-import type { Transaction } from "../../user-data/user-data.ts";
-import { migrateFriends } from "../friends/migration.ts";
-import { migrateNotes } from "../stash/note.ts";
+import { accept, type Outcome, refuse } from "../base/outcome.ts";
+import { parseJsonAs } from "../base/schemas.ts";
+import type { Texts } from "../base/texts.ts";
+import { builtInService } from "../runtime/service.ts";
+import { command } from "../runtime/service-api.ts";
+import { recordSchema } from "../user-data/records.ts";
+import type { Transaction } from "../user-data/user-data.ts";
+import { migrateFriends } from "./friends/migration.ts";
+import { migrateNotes } from "./stash/note.ts";
 
 const snapshotSchema = v.union([
   v.object({ owner: v.string(), records: v.array(recordSchema) }),
