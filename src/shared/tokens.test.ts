@@ -92,7 +92,7 @@ ${lines.join("\n")}
   }
 }
 `;
-  await expect(sheet).toMatchFileSnapshot("../ui/styles/base.css");
+  await expect(sheet).toMatchFileSnapshot("../ui/styles/tokens.css");
 });
 
 test("the browser's toolbar has the default colour until an aura is known", () => {

@@ -23,7 +23,7 @@ test("each public key is imported once, until there are too many keys", async ()
   expect(imports).toHaveLength(2);
   await crypto.verify(claims);
   expect(imports).toHaveLength(1025);
-  await crypto.verify([claimUnder(1024), claimUnder(1)]);
+  await crypto.verify([claimUnder(1024), claimUnder(512)]);
   expect(imports).toHaveLength(1025);
   await crypto.verify([claimUnder(0)]);
   expect(imports).toHaveLength(1026);

@@ -364,8 +364,8 @@ describe("a nara that alice does not know", () => {
   });
 });
 
-test("the number of peers is limited, and peers with only a hint are deleted first", () => {
-  const peers = createPeerRegistry();
+test("the number of peers is limited, and hints about new naras displace no established peer", () => {
+  const peers = createPeerRegistry((name) => (name.startsWith("hinted") ? "new" : "stayed"));
   for (const name of ["one", "two"]) peers.setProven(name, "100.64.0.1");
   for (let count = 0; count < 2 * maxPeers; count++) peers.addHint(`hinted-${count}`, "100.64.0.9");
   expect(peers.size).toBeLessThanOrEqual(maxPeers);
