@@ -516,9 +516,7 @@ function expectDisplayable(neighbour: NeighbourView, nowMs: number): void {
   }
 }
 
-test("ten thousand new identities use limited room for neighbours, keys, events and memory, and trusted neighbours stay", {
-  timeout: 120_000,
-}, async () => {
+test("ten thousand new identities use limited room for neighbours, keys, events and memory, and trusted neighbours stay", async () => {
   const { network, hostilePlaza, victim, undelivered, delivered, deliver } = await createScene();
   const { clock, errors } = network;
   for (const { topic, text } of undelivered) {
@@ -547,16 +545,20 @@ test("ten thousand new identities use limited room for neighbours, keys, events 
       text
         .replace(/"PublicKey":"[^"]*"/, publicKeyField(attacker))
         .replace(/"ID":"[^"]*"/, `"ID":"id-of-${attacker.name}"`);
-    const frames: readonly PlazaFrame[] = [
-      { topic: "nara/plaza/hey_there", text: heyThereOf(attacker, nowNs) },
-      { topic: "nara/plaza/hey_there", text: heyThereOf(attacker, nowNs + over60sNs) },
-      { topic: "nara/plaza/hey_there", text: heyThereOf(attacker, nowNs - 10n * over60sNs) },
-      { topic: "nara/plaza/chau", text: chauOf(attacker, nowNs) },
-      newspaperOf(attacker, own(statusText)),
-      howdyOf(attacker, { to: "nobody", seq: 1, rest: own(restOfHowdy) }),
-      howdyOf(attacker, { to: "crowd-0", seq: 1, rest: own(restOfHowdy) }),
+    // Signing is slow, so only the frame that is sent gets built.
+    const builders: readonly (() => PlazaFrame)[] = [
+      () => ({ topic: "nara/plaza/hey_there", text: heyThereOf(attacker, nowNs) }),
+      () => ({ topic: "nara/plaza/hey_there", text: heyThereOf(attacker, nowNs + over60sNs) }),
+      () => ({
+        topic: "nara/plaza/hey_there",
+        text: heyThereOf(attacker, nowNs - 10n * over60sNs),
+      }),
+      () => ({ topic: "nara/plaza/chau", text: chauOf(attacker, nowNs) }),
+      () => newspaperOf(attacker, own(statusText)),
+      () => howdyOf(attacker, { to: "nobody", seq: 1, rest: own(restOfHowdy) }),
+      () => howdyOf(attacker, { to: "crowd-0", seq: 1, rest: own(restOfHowdy) }),
     ];
-    const { topic, text } = frames[index % frames.length] ?? { topic: "", text: "" };
+    const { topic, text } = builders[index % builders.length]!();
     hostilePlaza.deliver(topic, utf8(`${padding}${text}`));
     if (index % 100 === 99) await clock.settle();
     if (index % 5000 === 4999) memory.push(await usedBytes());
