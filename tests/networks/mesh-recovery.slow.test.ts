@@ -7,6 +7,7 @@ import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { chainOf } from "../../src/nara/services/recall/details.ts";
+import { zineSpanNs } from "../../src/nara/sync/zine.ts";
 import { personNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import type { RecoveryView } from "../../src/nara/view/view.ts";
@@ -30,12 +31,20 @@ const addEvents = async (nara: Nara, events: readonly SyncEvent[]): Promise<void
   await nara.runtime.intake.take(events, { path: "import", from: nara.name });
 };
 
-/** The bodies of all sync requests of `asker`, except those about single naras. */
-const syncRequestsOf = (network: Network, asker: string): readonly Record<string, unknown>[] =>
-  network.mesh.traffic
+/** Passes time, and returns the sync requests that `asker` sends meanwhile, except those about single naras. */
+async function historyRequestsDuring(
+  network: Network,
+  asker: string,
+  span: Parameters<Network["clock"]["pass"]>[0],
+): Promise<readonly unknown[]> {
+  const before = network.mesh.traffic.length;
+  await network.clock.pass(span);
+  return network.mesh.traffic
+    .slice(before)
     .filter(({ request }) => request.target === "/events/sync")
-    .map(({ request }) => JSON.parse(Buffer.from(request.body).toString()))
+    .map(({ request }) => JSON.parse(fromUtf8(request.body)))
     .filter(({ from, subjects }) => from === asker && subjects === null);
+}
 
 const isByWitness = ({ emitter }: SyncEvent): boolean => emitter === "witness";
 const countWitnessEvents = (nara: Nara): number =>
@@ -75,7 +84,7 @@ const oldRestarts = (network: Network, count: number): readonly SyncEvent[] =>
     return signSyncEvent(newSyncEvent("observation", tsNs, payload), "witness", witness.keyPair);
   });
 
-test("if samples bring no new events, neighbours are asked for pages", async () => {
+test("a nara fetches the whole history, even if all samples contain the same events", async () => {
   const network = createNetwork({ crypto, meshLatencyMs: 10 });
   const alice = network.join("alice", { meshIp: "100.64.0.1" });
   const bob = network.join("bob", { meshIp: "100.64.0.2" });
@@ -85,7 +94,7 @@ test("if samples bring no new events, neighbours are asked for pages", async () 
   carol.runtime.keyring.pin("witness", witness.id, witness.publicKey);
   await network.clock.pass({ minutes: 2 });
   expect(countWitnessEvents(carol)).toBe(3500);
-  expect(syncRequestsOf(network, "carol").length).toBeLessThan(20);
+  expect(carol.view().mesh.recoveryProgress).toBeNull();
 });
 
 test("a checkpoint about a nara whose id is unknown is requested again later", async () => {
@@ -105,21 +114,17 @@ test("a checkpoint about a nara whose id is unknown is requested again later", a
   expect(ivan.runtime.drops.of("unknown_subject")).toBeGreaterThan(0);
   await network.clock.pass({ minutes: 6 });
   expect(chainOf(ivan.runtime, "alice")).toEqual(chainOf(alice.runtime, "alice"));
-  const asked = syncRequestsOf(network, "ivan").length;
-  await network.clock.pass({ minutes: 10 });
-  expect(syncRequestsOf(network, "ivan")).toHaveLength(asked);
+  expect(await historyRequestsDuring(network, "ivan", { minutes: 10 })).toEqual([]);
 });
 
-test("a neighbour that has sent everything is not asked again", async () => {
+test("a nara stops asking for history once its neighbours have sent everything", async () => {
   const network = createNetwork({ crypto });
   const names = ["alice", "bob", "carol", "dave"];
   for (const [at, name] of names.entries()) network.join(name, { meshIp: `100.64.0.${at + 1}` });
   await network.clock.pass({ minutes: 4 });
-  network.join("erin", { meshIp: "100.64.0.9" });
+  const erin = network.join("erin", { meshIp: "100.64.0.9" });
   await network.clock.pass({ minutes: 3 });
-  const samples = syncRequestsOf(network, "erin").filter(({ mode }) => mode === "sample");
-  const pages = syncRequestsOf(network, "erin").filter(({ mode }) => mode === "page");
-  expect([samples.length, pages.length]).toEqual([4, 4]);
+  expect([...(erin.view().mesh.lastRecovery?.sources ?? [])].sort()).toEqual(names);
   const before = network.mesh.traffic.length;
   await network.clock.pass({ hours: 2 });
   const later = network.mesh.traffic.slice(before).map(({ request }) => request);
@@ -146,11 +151,9 @@ test("if the relay fails during a recovery, received events stay, and the rest i
   await network.clock.pass({ minutes: 5 });
   const waiting = carol.view().mesh.recoveryProgress;
   expect(waiting?.eventCount).toBeGreaterThanOrEqual(half?.eventCount ?? 0);
-  const asked = syncRequestsOf(network, "carol").length;
 
   network.mesh.plugIn("100.64.0.3");
   await network.clock.pass({ minutes: 1 });
-  expect(syncRequestsOf(network, "carol").length).toBeGreaterThan(asked);
   const { recoveryProgress, lastRecovery } = carol.view().mesh;
   expect(recoveryProgress).toBeNull();
   expect(lastRecovery).toMatchObject({ sources: ["alice"] });
@@ -198,18 +201,23 @@ test("a nara without neighbours waits, and asks the first one that comes", async
   expect(countWitnessEvents(carol)).toBe(20);
 });
 
-test("a nara with a long memory regularly fetches the last hundred events from naras with a long memory", async () => {
+test("only a nara with a long memory regularly fetches recent events that no zine has brought", async () => {
   const network = createNetwork({ crypto });
   const long = { memory: memoryProfile("medium") };
-  network.join("alice", { meshIp: "100.64.0.1", ...long });
-  network.join("bob", { meshIp: "100.64.0.2", ...long });
-  network.join("carol", { meshIp: "100.64.0.3" });
-  await network.clock.pass({ hours: 3 });
-  const recent = syncRequestsOf(network, "alice").filter(({ mode }) => mode === "recent");
-  expect(recent.length).toBeGreaterThanOrEqual(4);
-  expect(recent.length).toBeLessThanOrEqual(7);
-  expect(recent.every(({ limit }) => limit === 100)).toBe(true);
-  expect(syncRequestsOf(network, "carol").filter(({ mode }) => mode === "recent")).toEqual([]);
+  const alice = network.join("alice", { meshIp: "100.64.0.1", ...long });
+  const bob = network.join("bob", { meshIp: "100.64.0.2", ...long });
+  const carol = network.join("carol", { meshIp: "100.64.0.3" });
+  for (const { runtime } of [alice, bob, carol])
+    runtime.keyring.pin("witness", witness.id, witness.publicKey);
+  await network.clock.pass({ minutes: 10 });
+  for (const round of [1, 2, 3]) {
+    const payload = { observer: "witness", target: `t${round}`, rtt: 20 };
+    const tooOldForZines = newSyncEvent("ping", network.clock.nowNs() - zineSpanNs - 1n, payload);
+    await addEvents(bob, [signSyncEvent(tooOldForZines, "witness", witness.keyPair)]);
+    await network.clock.pass({ minutes: 35 });
+    expect(countWitnessEvents(alice)).toBe(round);
+  }
+  expect(countWitnessEvents(carol)).toBe(0);
 });
 
 test("a missed observation is fetched later, even if many newer events exist", async () => {
@@ -260,14 +268,17 @@ test("if no nara can be called, events are requested over the plaza once and ver
     .filter(({ payload }) => payload.type === "tease");
   expect(missed.map(({ emitter }) => emitter)).toContain("alice");
   const fox = network.join("fox");
+  const requests = () =>
+    network.published("nara/ledger/", "fox").filter(({ Subjects }) => Subjects);
+  await network.clock.pass({ minutes: 1 });
+  const firstRequests = requests();
   await network.clock.pass({ hours: 1 });
-  const requests = network.published("nara/ledger/", "fox").filter(({ Subjects }) => Subjects);
-  expect(requests.length).toBe(2);
+  expect(requests()).toEqual(firstRequests);
   for (const { id } of missed) expect(fox.runtime.ledger.trustOf(id)?.proof).toBe("proven");
   expect(dave.view().mesh.missing).toContain("memories");
 });
 
-test("after a sleep a nara asks two neighbours for missed events, and reports no births as new", async () => {
+test("after a sleep a nara learns of the births that it missed, and does not report them as new", async () => {
   const network = createNetwork({ crypto, meshLatencyMs: 10 });
   for (const at of [1, 2, 3]) network.join(`old${at}`, { meshIp: `100.64.0.${at}` });
   const { nara: tab, machine } = openTab(network, "tab", "100.64.0.9");
@@ -276,11 +287,8 @@ test("after a sleep a nara asks two neighbours for missed events, and reports no
   await network.clock.pass({ minutes: 10 });
   network.join("newborn", { meshIp: "100.64.0.4" });
   await network.clock.pass({ minutes: 50 });
-  const before = syncRequestsOf(network, "tab").length;
   machine.thaw();
   await network.clock.pass({ minutes: 1 });
-  const asked = syncRequestsOf(network, "tab").slice(before);
-  expect(asked.map(({ mode }) => mode)).toEqual(["page", "page"]);
   const births = tab.runtime.ledger
     .about("newborn")
     .filter((event) => event.kind === "observation" && event.payload.type === "first-seen")
