@@ -74,13 +74,12 @@ test("a postcard travels through residents and another page, and returns with al
   expect(hops.at(-1)).toBe(shortName(alice.name));
   await expect(bob.page.locator("body")).not.toContainText("greetings from the hill");
   await expect(await openPostcards(bob.page)).toContainText(`From ${shortName(alice.name)}`);
+  await expect(postcards(bob.page)).not.toContainText("greetings from the hill");
   expect(await complaintsOf(alice.page)).toEqual([]);
 
-  // The address of "Send a stamp" on the first screen.
+  // The address of "Read" on the first screen, which unfolds the card.
   await openView(bob.page, `/post?answer=${alice.name}`);
   const toAnswer = postcards(bob.page).getByRole("listitem").first();
-  await expect(postcards(bob.page)).not.toContainText("greetings from the hill");
-  await toAnswer.getByRole("button", { name: "Show message" }).click();
   await expect(toAnswer).toContainText("greetings from the hill");
   await toAnswer.getByRole("button", { name: "🌸" }).click();
   await expect(wall.getByText("Replies:")).toContainText(`${shortName(bob.name)} 🌸`);
