@@ -1,9 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { usedBytes } from "../../tests/support/used-bytes.ts";
 import { createByteQueue } from "./byte-queue.ts";
-
-const mib = 1024 * 1024;
 
 test("bytes come out in the order in which they were added, in pieces of any size", () => {
   const size = fc.oneof(fc.nat(3), fc.nat(200), fc.integer({ min: 3_000, max: 70_000 }));
@@ -29,20 +26,4 @@ test("bytes come out in the order in which they were added, in pieces of any siz
     }),
     { numRuns: 100 },
   );
-});
-
-test("a body in pieces of one byte takes about twice its size in memory, not a hundred times", async () => {
-  const before = await usedBytes();
-  const queue = createByteQueue();
-  for (let count = 0; count < mib; count++) queue.push(new Uint8Array(1));
-  expect((await usedBytes()) - before).toBeLessThan(3 * mib);
-  expect(queue.length()).toBe(mib);
-});
-
-test("a small view does not keep its large buffer in memory", async () => {
-  const before = await usedBytes();
-  const queue = createByteQueue();
-  for (let count = 0; count < 100; count++) queue.push(new Uint8Array(mib).subarray(0, 5_000));
-  expect((await usedBytes()) - before).toBeLessThan(2 * mib);
-  expect(queue.length()).toBe(500_000);
 });

@@ -39,7 +39,7 @@ export async function startTestBroker(wanted?: {
       done(null);
     },
   });
-  /** Some put a random part behind the name (client-ids.ts). */
+  /** Some put a random part behind the name (mqtt-plaza.ts). */
   const clientNamed = (name: string): Client | undefined =>
     clients.get(name) ?? [...clients.values()].find(({ id }) => id.startsWith(`${name}-`));
   aedes.on("client", (client) => clients.set(client.id, client));
