@@ -88,6 +88,8 @@ describe.for([
     await passAndCompare(11);
     third.machine.thaw();
     await passAndCompare(6);
+    // Earlier evidence may arrive in a zine after five minutes, and the corrected report waits for the next zine.
+    await passAndCompare(5);
     const reports = countReports();
     // Each of at most four observers reports 4 starts, 10 changes and 2 restarts at most once.
     expect(reports).toBeLessThanOrEqual(4 * 16);
