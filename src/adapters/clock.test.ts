@@ -120,6 +120,7 @@ test("a negative delay runs the task soon, but not immediately", () => {
  * forward.
  */
 function createLoop() {
+  vi.useRealTimers();
   let nowMs = 0;
   const turns: (() => void)[] = [];
   const longest = { ms: 0, turns: 0 };
