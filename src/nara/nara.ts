@@ -6,7 +6,6 @@
  * nara.watch((delta) => show(delta));
  * nara.start();
  */
-import { createListeners, isolated } from "./base/listeners.ts";
 import type { Cancel, DeviceStore, Ports } from "./base/ports.ts";
 import { alwaysEnglish, type CurrentTexts } from "./base/texts.ts";
 import { encodeBase64 } from "./codec/base64.ts";
@@ -32,6 +31,8 @@ import { recallService } from "./services/recall/recall.ts";
 import { listServices, type ServiceCommands } from "./services/service-list.ts";
 import { stashService } from "./services/stash/stash.ts";
 import type { MemoryOwner } from "./sync/dump.ts";
+import { liveViewsService } from "./view/live-views.ts";
+import { timelineService } from "./view/timeline.ts";
 import type { MeView, TransportChoice } from "./view/view.ts";
 import { createViewFeed } from "./view/view-feed.ts";
 import type { NaraView, NaraViewDelta } from "./view/view-parts.ts";
@@ -104,8 +105,6 @@ export function createNara(parts: NaraParts): Nara {
   const settings = createSettings(parts, identity, ports.mesh);
   const { transport } = settings;
   const keyPair = ports.crypto.keyPair(identity.soul.seed);
-  /** Services may report changes during their setup, before the feed exists. */
-  const viewChanges = createListeners<Service>();
 
   // The runtime calls back only after it has started.
   const runtime: Runtime = createRuntime({
@@ -119,28 +118,21 @@ export function createNara(parts: NaraParts): Nara {
     texts,
     capacity: settings.memory.maxEvents,
     isReadOnly: () => settings.manners.readOnly,
-    services: listServices(parts.extraServices),
+    services: listServices([timelineService, liveViewsService, ...(parts.extraServices ?? [])]),
     surroundings: {
       neighbours: () => presence.neighbours(),
       isQuiet: () => settings.manners.readOnly || presence.own.isQuiet(),
-      addNote: (note) => feed.addNote(note),
     },
     onContact(name) {
       if (!settings.manners.readOnly) presence.publishKeyFor(name);
       return presence.neighbour(name)?.status.id;
     },
     patienceMsFor: (name) => presence.patienceMsFor(name),
-    onViewChange: viewChanges.notify,
-    onPlaza: (plaza) => feed.plazaChanged(plaza),
-    onDrop: (reason) => feed.dropped(reason),
-    onIgnoredTease: (tease) => feed.ignored(tease),
-    onConflict: (conflict) => feed.keyRefused(conflict),
   });
   const { ledger } = runtime;
   const presence = runtime.apiOf(presenceService);
   const connectivity = runtime.apiOf(connectivityService);
-  const feed = createViewFeed({ identity, clock, texts, runtime });
-  viewChanges.add(feed.serviceChanged);
+  const feed = createViewFeed(runtime, clock, log);
 
   // The specification requires that the stash imports no other service.
   const stash = runtime.apiOf(stashService);
@@ -172,8 +164,8 @@ export function createNara(parts: NaraParts): Nara {
       settings.memory = memory;
       ledger.setCapacity(memory.maxEvents);
       trimInSteps(ledger, ports.clock);
-      feed.serviceChanged(recallService);
-      feed.serviceChanged(stashService);
+      feed.sendViews(recallService);
+      feed.sendViews(stashService);
     },
     setTransport: connectivity.chooseTransport,
     setWebApi,
@@ -200,8 +192,8 @@ export function createNara(parts: NaraParts): Nara {
     neighbour: presence.neighbour,
     neighbours: presence.neighbours,
     view: feed.view,
-    me: feed.me,
-    watch: (listener) => feed.watch(isolated(listener, log)),
+    me: runtime.apiOf(liveViewsService).views.me,
+    watch: feed.watch,
     memories: () => ledger.events().map((event) => withKnownId(event, runtime.keyring.idOf)),
     remember: (events) => runtime.intake.take(events, { path: "import", from: identity.name }),
   };

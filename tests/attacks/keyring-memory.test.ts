@@ -7,9 +7,8 @@ const longId = "a".repeat(4000);
 
 test("a keyring keeps no long id, whether it is pinned or only claimed", () => {
   const conflicts: KeyConflict[] = [];
-  const keyring = createKeyring(alice, () => 0, {
-    onConflict: (conflict) => conflicts.push(conflict),
-  });
+  const keyring = createKeyring(alice, () => 0);
+  keyring.onConflict((conflict) => conflicts.push(conflict));
   keyring.pin(mallory.name, longId, mallory.publicKey);
   keyring.claimId(longId, mallory.name);
   keyring.pin(alice.name, longId, mallory.publicKey);

@@ -1,4 +1,5 @@
 /** The reasons for which a nara drops a message or an event, and counters for them. */
+import { createListeners, type ErrorLog } from "./listeners.ts";
 
 /** How often something was dropped for one reason. */
 export interface DropCount {
@@ -74,18 +75,21 @@ export interface DropCounters {
   /** @param count how many were dropped; without it, one */
   count(reason: DropReason, count?: number): void;
   of(reason: DropReason): number;
+  onCount(listener: (reason: DropReason) => void): void;
   /** The reasons that occurred, the most frequent first. */
   all(): readonly DropCount[];
   readonly total: number;
 }
 
-export function createDropCounters(onCount: (reason: DropReason) => void = () => {}): DropCounters {
+export function createDropCounters(log?: ErrorLog): DropCounters {
+  const listeners = createListeners<DropReason>(log);
   const counts = new Map<DropReason, number>();
   return {
     count(reason, count = 1) {
       counts.set(reason, (counts.get(reason) ?? 0) + count);
-      onCount(reason);
+      listeners.notify(reason);
     },
+    onCount: listeners.add,
     of: (reason) => counts.get(reason) ?? 0,
     all: () =>
       [...counts]

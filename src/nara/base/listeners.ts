@@ -10,6 +10,7 @@ export interface Listeners<Value> {
   add(listener: (value: Value) => void): Cancel;
   /** Calls all current listeners. Listeners that are added meanwhile are not called. */
   notify(value: Value): void;
+  isEmpty(): boolean;
 }
 
 /** @param log gets the exceptions of listeners. Without it, `notify` throws them. */
@@ -26,6 +27,7 @@ export function createListeners<Value>(log?: ErrorLog): Listeners<Value> {
       if (listeners.size === 0) return;
       for (const listener of [...listeners]) listener(value);
     },
+    isEmpty: () => listeners.size === 0,
   };
 }
 

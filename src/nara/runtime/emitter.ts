@@ -127,6 +127,7 @@ export function createEmitter(deps: EmitterDeps): Emitter {
         drops.count(added.refusal);
         return added;
       }
+      deps.memory.eventListeners.notify(event);
     } else if (ignoredTeases.isWanted(event)) {
       ignoredTeases.add(event);
     }

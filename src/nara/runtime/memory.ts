@@ -3,8 +3,8 @@
  * and the emitter write to it. Services and the view read it.
  */
 import { BoundedMap } from "../base/bounded-map.ts";
-import { createDropCounters, type DropReason } from "../base/drops.ts";
-import { createListeners, type ErrorLog, isolated } from "../base/listeners.ts";
+import { createDropCounters } from "../base/drops.ts";
+import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import type { Cancel, Ports } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { namesIn, type SyncEvent } from "../events/sync-event.ts";
@@ -15,7 +15,7 @@ import { createLives } from "../life/lives.ts";
 import type { CloutGiver } from "../projections/clout.ts";
 import { createProjections } from "../projections/projections.ts";
 import { createIgnoredTeases } from "../trust/intake.ts";
-import { createKeyring, type KeyConflict } from "../trust/keyring.ts";
+import { createKeyring } from "../trust/keyring.ts";
 import { createTrust, type Trust } from "../trust/trust.ts";
 import type { Self } from "./behaviour.ts";
 
@@ -28,10 +28,6 @@ export interface MemoryOptions {
   readonly capacity: number;
   /** The longest silence of a nara that still counts as online. Default: five minutes. */
   patienceMsFor?(name: string): number;
-  onDrop?(reason: DropReason): void;
-  /** This nara has teased or was teased, and its personality ignores it. */
-  onIgnoredTease?(tease: SyncEvent): void;
-  onConflict?(conflict: KeyConflict): void;
 }
 
 export type Memory = ReturnType<typeof createMemory>;
@@ -42,12 +38,7 @@ export function createMemory(options: MemoryOptions, log: ErrorLog) {
   const guides = ports.mesh.guides ?? (() => []);
   // Tiers follow from keys and lives, which in turn use tiers to decide what they evict.
   const tierOf: TierOf = (name) => trust.tierOf(name);
-  const keyring = createKeyring(me, clock.monotonicMs, {
-    onConflict: options.onConflict,
-    tierOf,
-    erasures,
-    log,
-  });
+  const keyring = createKeyring(me, clock.monotonicMs, { tierOf, erasures, log });
   const ledger = createLedger({
     capacity: options.capacity,
     isKnown: (name) => keyring.keyOf(name) !== undefined,
@@ -67,7 +58,8 @@ export function createMemory(options: MemoryOptions, log: ErrorLog) {
     patienceMsFor: options.patienceMsFor ?? (() => provenOnlineMs),
   });
   const trust: Trust = createTrust({ ...lives, me: me.name, clock, keyring, guides });
-  const ignoredTeases = createIgnoredTeases(me.name, options.onIgnoredTease);
+  const eventListeners = createListeners<SyncEvent>(log);
+  const ignoredTeases = createIgnoredTeases(me.name, eventListeners.notify);
   const erasureListeners = createListeners<string>(log);
   // A new owner of a name inherits neither the life nor the reports of the earlier one.
   keyring.onKeyForgotten(lives.forget);
@@ -91,8 +83,9 @@ export function createMemory(options: MemoryOptions, log: ErrorLog) {
     lives,
     trust,
     ignoredTeases,
+    eventListeners,
     projections: createProjections(ledger, options.identity),
-    drops: createDropCounters(options.onDrop && isolated(options.onDrop, log)),
+    drops: createDropCounters(log),
     clockSkew: createClockSkew(),
     /** Whether the nara would hear of others now. Otherwise their silence proves nothing. */
     setListening(canHear: boolean): void {

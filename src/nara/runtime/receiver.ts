@@ -113,8 +113,10 @@ export function createReceiver(deps: ReceiverDeps) {
     erasures,
     tierOf,
     countDrop: drops.count,
-    onTaken: ({ event, source, claimedId }) =>
-      eventHandlers.deliver(event.kind, event, { source, claimedId }),
+    onTaken({ event, source, claimedId }) {
+      memory.eventListeners.notify(event);
+      eventHandlers.deliver(event.kind, event, { source, claimedId });
+    },
   });
 
   // ── Route ───────────────────────────────────────────────────────────────────────────────────

@@ -29,7 +29,7 @@ import { createLogger } from "./log.ts";
 import { createMemory, type MemoryOptions } from "./memory.ts";
 import { createPlazaConnection, type PlazaView, peerTopic } from "./plaza-connection.ts";
 import { createReceiver } from "./receiver.ts";
-import type { EventArrival, Service, Surroundings } from "./service.ts";
+import type { EventArrival, Service, Surroundings, TimelineNote } from "./service.ts";
 import { type CheckedCommand, checkedCommands, type ServiceApi } from "./service-api.ts";
 import { createServiceHost, type ServiceHost } from "./service-host.ts";
 import type { NaraSettings } from "./settings.ts";
@@ -51,6 +51,7 @@ export interface Runtime {
   /** What each service offers to the owner. */
   readonly apis: ReadonlyMap<Service, ServiceApi>;
   readonly apiOf: ServiceHost["apiOf"];
+  readonly onViewChange: ServiceHost["onViewChange"];
   readonly commands: ReadonlyMap<string, CheckedCommand>;
   /**
    * Starts the services in order, and then connects to the plaza. If one service cannot start,
@@ -68,8 +69,6 @@ export interface Runtime {
   setPlazaEnabled(isWanted: boolean): void;
   /** Skips the delay before the next attempt to connect. */
   reconnectPlazaNow(): void;
-  /** See `createClockSkew`. */
-  clockSkewMs(): number | null;
   /** Handles a runtime message that was received over the mesh. */
   receiveFromPeer(text: string): Promise<Verdict>;
   /** Resolves when no message is waiting. For tests. */
@@ -87,14 +86,12 @@ export interface RuntimeParts extends MemoryOptions {
   /** See `ServiceHostParts`. */
   readonly stubs?: ReadonlyMap<Service, object>;
   readonly services: readonly Service[];
-  /** Without them, the nara has no neighbours and no timeline. */
+  /** Without them, the nara has no neighbours. */
   readonly surroundings?: Partial<Surroundings>;
   /** A service will send to this nara. @returns the id that the nara claims, if it is known */
   onContact?(name: string): string | undefined;
-  onViewChange?(service: Service): void;
   /** In read-only mode, the nara only sends answers. */
   isReadOnly?(): boolean;
-  onPlaza?(state: PlazaView): void;
 }
 
 export function createRuntime(parts: RuntimeParts): Runtime {
@@ -124,6 +121,8 @@ export function createRuntime(parts: RuntimeParts): Runtime {
   const eventHandlers = createHandlers<[SyncEvent, EventArrival]>(ports.log);
   const messageHandlers = createHandlers<[Message]>(ports.log);
   const openListeners = createListeners<void>(log);
+  const plazaListeners = createListeners<PlazaView>(log);
+  const noteListeners = createListeners<TimelineNote>(log);
   let hasStarted = false;
   let hasStopped = false;
   let isPlazaEnabled = true;
@@ -149,7 +148,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     onOpen: openListeners.notify,
     onState: isolated((state: PlazaView) => {
       updateListening();
-      parts.onPlaza?.(state);
+      plazaListeners.notify(state);
     }, log),
     onSubscribeRefused: (filter) => log.warn(`The plaza refuses the subscription to ${filter}.`),
   });
@@ -212,6 +211,13 @@ export function createRuntime(parts: RuntimeParts): Runtime {
       onPlazaOpen: openListeners.add,
       onErased: memory.onErased,
       plazaIsOpen,
+      plaza: connection.state,
+      onPlazaChange: plazaListeners.add,
+      onEvent: memory.eventListeners.add,
+      addNote: noteListeners.notify,
+      onNote: noteListeners.add,
+      clockSkewMs: clockSkew.medianMs,
+      drops,
       countDrop: drops.count,
     },
   });
@@ -232,6 +238,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     drops,
     apis: services.apis,
     apiOf: services.apiOf,
+    onViewChange: services.onViewChange,
     commands: checkedCommands([...services.apis.values()], texts, isReadOnly),
     async start() {
       stopForgetting = memory.followErasures();
@@ -258,7 +265,6 @@ export function createRuntime(parts: RuntimeParts): Runtime {
       if (!isWanted) connection.leave(() => texts().unreachable.offPlaza);
       else if (hasStarted && !hasStopped) connection.start();
     },
-    clockSkewMs: clockSkew.medianMs,
     receiveFromPeer: receiver.receiveFromPeer,
     settled: receiver.settled,
   };

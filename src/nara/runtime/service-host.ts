@@ -2,6 +2,7 @@
  * Gives each service its context, starts the services in order, and stops them in reverse order. If one
  * cannot start, all others are stopped.
  */
+import { createListeners } from "../base/listeners.ts";
 import { accept, errorMessage, type Outcome, refuse } from "../base/outcome.ts";
 import type { KeyPair, Ports } from "../base/ports.ts";
 import { noServer } from "../base/server-api.ts";
@@ -26,9 +27,16 @@ export interface ServiceHost {
   readonly apis: ReadonlyMap<Service, ServiceApi>;
   /** What the `setup` of a service has returned. @throws if the nara does not have the service */
   apiOf<Api extends object>(service: Service<Api>): Api;
+  onViewChange(listener: (change: ViewChange) => void): void;
   start(): Promise<Outcome<void>>;
   /** The last service has stopped when this function returns its promise. */
   stop(): Promise<void>;
+}
+
+/** A service has called `viewChanged`, or `patchView` with this argument. */
+interface ViewChange {
+  readonly service: Service;
+  readonly createPatch?: () => object | undefined;
 }
 
 /** The members of the context that `createContext` adds. */
@@ -50,7 +58,8 @@ type AddedMember =
   | "on"
   | "answer"
   | "contact"
-  | "viewChanged";
+  | "viewChanged"
+  | "patchView";
 
 export interface ServiceHostParts {
   readonly services: readonly Service[];
@@ -68,7 +77,6 @@ export interface ServiceHostParts {
   readonly shared: Omit<ServiceContext, AddedMember>;
   readonly surroundings?: Partial<Surroundings>;
   onContact?(name: string): string | undefined;
-  onViewChange?(service: Service): void;
 }
 
 interface HostedService {
@@ -82,6 +90,7 @@ interface HostedService {
 export function createServiceHost(parts: ServiceHostParts): ServiceHost {
   const apis = new Map<Service, ServiceApi>(parts.stubs);
   const entries: HostedService[] = [];
+  const viewChanges = createListeners<ViewChange>();
 
   const setUp = (service: Service): ServiceApi => {
     const existing = apis.get(service);
@@ -90,7 +99,7 @@ export function createServiceHost(parts: ServiceHostParts): ServiceHost {
     for (const behaviour of service.messages ?? []) parts.shared.register(behaviour);
     const log = createLogger(parts.ports.log, service.name);
     const timers = createTimers(parts.ports.clock, log);
-    const context = createContext(parts, service, timers);
+    const context = createContext(parts, service, timers, viewChanges.notify);
     const lifecycle = service.setup(context, Object.fromEntries(needed) as never);
     apis.set(service, lifecycle);
     entries.push({ service, lifecycle, log, timers });
@@ -120,6 +129,7 @@ export function createServiceHost(parts: ServiceHostParts): ServiceHost {
       if (api === undefined) throw new Error(`the nara has no service ${service.name}`);
       return api as Api;
     },
+    onViewChange: viewChanges.add,
     stop,
     async start() {
       for (const entry of entries) {
@@ -141,7 +151,12 @@ export function createServiceHost(parts: ServiceHostParts): ServiceHost {
   };
 }
 
-function createContext(parts: ServiceHostParts, service: Service, timers: Timers): ServiceContext {
+function createContext(
+  parts: ServiceHostParts,
+  service: Service,
+  timers: Timers,
+  onViewChange: (change: ViewChange) => void,
+): ServiceContext {
   const { me, ports, shared, eventHandlers, messageHandlers } = parts;
   return {
     ...shared,
@@ -181,10 +196,10 @@ function createContext(parts: ServiceHostParts, service: Service, timers: Timers
       const id = shared.keyring.idOf(name) || claimedId;
       return id && id !== me.id ? { name, id } : undefined;
     },
-    viewChanged: () => parts.onViewChange?.(service),
+    viewChanged: () => onViewChange({ service }),
+    patchView: (createPatch) => onViewChange({ service, createPatch }),
     neighbours: () => [],
     isQuiet: () => false,
-    addNote: () => {},
     ...parts.surroundings,
   };
 }

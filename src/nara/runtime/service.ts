@@ -13,12 +13,12 @@
  * `presence.onNeighbourChange`.
  */
 
-import type { DropReason } from "../base/drops.ts";
+import type { DropCounters, DropReason } from "../base/drops.ts";
 import type { Outcome } from "../base/outcome.ts";
 import type { Cancel, Clock, Crypto, KeyPair, Random } from "../base/ports.ts";
 import type { ServerApi } from "../base/server-api.ts";
 import type { CurrentTexts, Wording, Words } from "../base/texts.ts";
-import type { EventKindName, Payloads, SyncEventOf } from "../events/sync-event.ts";
+import type { EventKindName, Payloads, SyncEvent, SyncEventOf } from "../events/sync-event.ts";
 import type { Identity } from "../identity/identity.ts";
 import type { Personality } from "../identity/looks.ts";
 import type { Vault } from "../identity/seal.ts";
@@ -44,6 +44,7 @@ import type {
   Self,
 } from "./behaviour.ts";
 import type { Logger } from "./log.ts";
+import type { PlazaView } from "./plaza-connection.ts";
 import type { ServiceApi } from "./service-api.ts";
 import type { NaraSettings } from "./settings.ts";
 
@@ -116,15 +117,13 @@ export interface Surroundings {
   neighbours(): readonly Neighbour[];
   /** Whether the nara has its quiet hours or is read-only. It should then begin nothing by itself. */
   isQuiet(): boolean;
-  /** Adds a line to the timeline. */
-  addNote(note: TimelineNote): void;
 }
 
 /**
  * What every service can use. In services, this object is called `nara`. `seal` and `open` encrypt and
  * decrypt data that others keep for this nara.
  */
-export interface PublicContext extends Pick<Vault, "seal" | "open">, Omit<Surroundings, "addNote"> {
+export interface PublicContext extends Pick<Vault, "seal" | "open">, Surroundings {
   readonly me: Self;
   readonly clock: Pick<Clock, "nowNs" | "monotonicMs">;
   readonly random: Random;
@@ -185,7 +184,7 @@ export interface PublicContext extends Pick<Vault, "seal" | "open">, Omit<Surrou
 }
 
 /** The internals that built-in services get in addition. They may change in any release. */
-export interface ServiceContext extends PublicContext, Surroundings {
+export interface ServiceContext extends PublicContext {
   readonly identity: Identity;
   readonly keyPair: KeyPair;
   readonly crypto: Crypto;
@@ -246,6 +245,21 @@ export interface ServiceContext extends PublicContext, Surroundings {
   /** Only for residents: their server has erased this nara. Its key, life and events are forgotten already. */
   onErased(listener: (name: string) => void): void;
   plazaIsOpen(): boolean;
+  plaza(): PlazaView;
+  onPlazaChange(listener: (plaza: PlazaView) => void): void;
+  /** The listener gets each stored event of any kind, including own events and ignored teases. */
+  onEvent(listener: (event: SyncEvent) => void): void;
+  /** Adds a line to the timeline. */
+  addNote(note: TimelineNote): void;
+  onNote(listener: (note: TimelineNote) => void): void;
+  /**
+   * Like `viewChanged`, but sends only a patch (view/view-parts.ts), and at once. `createPatch` is only
+   * called while a page watches. It returns undefined if nothing has changed.
+   */
+  patchView(createPatch: () => object | undefined): void;
+  /** See `createClockSkew`. */
+  clockSkewMs(): number | null;
+  readonly drops: Omit<DropCounters, "count">;
   /** Counts messages or events that the service has refused: one, if `count` is missing. */
   countDrop(reason: DropReason, count?: number): void;
   /** Adds a kind of message whose stages depend on the state of the service. Call it in `setup`. */

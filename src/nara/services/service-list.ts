@@ -59,7 +59,7 @@ const builtInServices = [
 ] as const;
 
 /** Presence is the last one, so that `stop` sends its chau before it waits for anything. */
-export const listServices = (extraServices: readonly Service[] = []): readonly Service[] => [
+export const listServices = (extraServices: readonly Service[]): readonly Service[] => [
   ...builtInServices,
   ...extraServices,
   presenceService,

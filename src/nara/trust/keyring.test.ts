@@ -10,9 +10,8 @@ const keyringThatTrusts = (trusted: string) =>
 
 test("the first key for a name is pinned, and any other is refused and recorded", () => {
   const conflicts: KeyConflict[] = [];
-  const keyring = createKeyring(me, () => 0, {
-    onConflict: (conflict) => void conflicts.push(conflict),
-  });
+  const keyring = createKeyring(me, () => 0);
+  keyring.onConflict((conflict) => void conflicts.push(conflict));
   expect(keyring.pin("alice", "", "key-a")).toBe("pinned");
   expect(keyring.pin("alice", "", "key-a")).toBe("known");
   expect(keyring.pin("alice", "", "key-m")).toBe("key_conflict");
@@ -124,9 +123,8 @@ test("a flood of names displaces no trusted nara, and leaves room for a latecome
 
 test("the callback is called for every conflict", () => {
   const conflicts: string[] = [];
-  const keyring = createKeyring(me, () => 0, {
-    onConflict: ({ name, times }) => void conflicts.push(`${name} ${times}`),
-  });
+  const keyring = createKeyring(me, () => 0);
+  keyring.onConflict(({ name, times }) => void conflicts.push(`${name} ${times}`));
   keyring.pin("alice", "", "key-a");
   keyring.pin("alice", "", "key-m");
   keyring.pin("alice", "", "key-n");

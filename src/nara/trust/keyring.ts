@@ -69,6 +69,8 @@ export interface Keyring {
   onKeyPinned(listener: (owner: IdOwner) => void): void;
   /** Calls the listener when a name loses its key, also before it gets another one. */
   onKeyForgotten(listener: (name: string) => void): void;
+  /** Calls the listener when somebody uses a known name or id with another key. */
+  onConflict(listener: (conflict: KeyConflict) => void): void;
   conflictsOf(name: string): number;
   forget(name: string): void;
   names(): readonly string[];
@@ -93,7 +95,6 @@ interface PinnedKey {
 }
 
 interface KeyringOptions {
-  readonly onConflict?: ((conflict: KeyConflict) => void) | undefined;
   /** Default: all naras are new. */
   readonly tierOf?: TierOf;
   /** These naras are never pinned. */
@@ -109,9 +110,10 @@ interface KeyringOptions {
 export function createKeyring(
   self: { readonly name: string; readonly id: string; readonly publicKey: string },
   nowMs: () => number,
-  { onConflict, tierOf = () => "new", erasures, log }: KeyringOptions = {},
+  { tierOf = () => "new", erasures, log }: KeyringOptions = {},
 ): Keyring {
   const nameOfId = new Map<string, string>();
+  const conflictListeners = createListeners<KeyConflict>(log);
   const pinListeners = createListeners<IdOwner>(log);
   const forgetListeners = createListeners<string>(log);
 
@@ -195,7 +197,7 @@ export function createKeyring(
     const pin = byName.get(name);
     if (pin === undefined) return;
     pin.conflicts += 1;
-    onConflict?.({ name, times: pin.conflicts });
+    conflictListeners.notify({ name, times: pin.conflicts });
   };
 
   return {
@@ -246,6 +248,7 @@ export function createKeyring(
         giveKey(name, publicKey).isNameProven = true;
     },
     confirm,
+    onConflict: conflictListeners.add,
     onKeyPinned: pinListeners.add,
     onKeyForgotten: forgetListeners.add,
     isProven: (name) => byName.get(name)?.isNameProven === true,

@@ -1,7 +1,7 @@
 /**
- * The parts of the view of a nara. Services provide most of them, and those are sent as a whole. The
- * others follow the runtime and presence. {@link viewParts} declares how their changes are sent, for
- * example item by item. The view, its deltas and the page's store are derived from both.
+ * The parts of the view of a nara. Most of them are sent as a whole. {@link viewParts} declares those
+ * that are sent as patches, for example item by item. The view, its deltas and the page's store are
+ * derived from both.
  */
 import type { ServiceViews } from "../services/service-list.ts";
 import type { DropCount, MeView, NeighbourView, PlazaView, TimelineEntry } from "./view.ts";

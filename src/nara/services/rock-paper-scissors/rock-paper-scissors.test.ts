@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { compareHands, hands } from "../../base/hands.ts";
 import { english } from "../../base/texts.ts";
-import type { TimelineNote } from "../../runtime/service.ts";
+import { builtInService, type TimelineNote } from "../../runtime/service.ts";
 import { createMockRuntime, type MockPeer, mockAddressOf } from "../../testing/mock-runtime.ts";
 import { createSeededRandom } from "../../testing/seeded-random.ts";
 import {
@@ -24,10 +24,17 @@ import {
 
 function scene({ mood = true, claimedId = "" } = {}) {
   const told: TimelineNote[] = [];
+  const noteReader = builtInService({
+    name: "note-reader",
+    setup(nara) {
+      nara.onNote((note) => told.push(note));
+      return {};
+    },
+  });
   const mock = createMockRuntime({
-    services: [rockPaperScissorsService],
+    services: [rockPaperScissorsService, noteReader],
     crypto: createNobleCrypto(),
-    surroundings: { isQuiet: () => !mood, addNote: (note) => void told.push(note) },
+    surroundings: { isQuiet: () => !mood },
     onContact: () => claimedId,
   });
   const game = {
