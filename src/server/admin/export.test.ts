@@ -10,10 +10,10 @@ import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { dayMs } from "../base/limits.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
 import { parseOptions } from "../options/options.ts";
-import { mintResidents, openVillageSouls } from "../residents/souls.ts";
+import { mintResidents } from "../residents/souls.ts";
 import { createFolderStore } from "../store/folder-store.ts";
 import { currentFormat, upgradeFormat, writeFormat } from "../store/format.ts";
-import { formatSouls, readLooks } from "../store/records.ts";
+import { formatSouls, openVillageSouls, readLooks } from "../store/records.ts";
 import { type Store, tables } from "../store/store.ts";
 import { bytesOf } from "../store/store-acceptance.ts";
 import { exportCommand, exportedTables } from "./export.ts";
@@ -214,12 +214,22 @@ test.for([0, 1])(
     fs.writeFileSync(`${file}.embedded`, '{"name":"bob"}\n{"name":');
     await exportFrom(source);
     expect((await upgradeFormat(source)).ok).toBe(true);
+    expect(await importInto(target)).toEqual(refusalWith(`not empty (${file})`));
     fs.rmSync(file);
     await importInto(target);
     expect([await soulsIn(source), await soulsIn(target)]).toEqual([souls, souls]);
     expect(await readLooks(source, "bob")).toBeUndefined();
   },
 );
+
+test("the migration stores the souls of the data folder also while --souls names another file", async () => {
+  const { folder, source } = setUp();
+  const souls = newSouls();
+  fs.writeFileSync(join(folder, "souls"), souls);
+  fs.writeFileSync(join(folder, "other"), newSouls());
+  await upgradeFormat(source, join(folder, "other"));
+  expect(await soulsIn(source)).toBe(souls);
+});
 
 test("an import replaces the file of --souls only with --replace", async () => {
   const file = join(fs.mkdtempSync(join(tmpdir(), "nara-souls-")), "souls");

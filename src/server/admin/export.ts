@@ -23,9 +23,8 @@ import { utf8 } from "../../nara/codec/utf8.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { errorCode, errorReason, replaceFile } from "../base/file-system.ts";
 import { readBlocklistFile } from "../entry/blocklist.ts";
-import { openVillageSouls } from "../residents/souls.ts";
-import { legacySoulsFile, readUsableFormat, validateFormat } from "../store/format.ts";
-import { formatSouls, readSoulsFile } from "../store/records.ts";
+import { readUsableFormat, validateFormat } from "../store/format.ts";
+import { formatSouls, legacySoulsFile, openVillageSouls, readSoulsFile } from "../store/records.ts";
 import { encodeJson, type StoredEntry, type TableSpec, tables } from "../store/store.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
 import { parseTarget } from "./moderation.ts";
@@ -35,13 +34,14 @@ export const exportedTables: readonly TableSpec[] = Object.values(tables).filter
   (spec) => spec !== tables.leases && spec !== tables.meta,
 );
 
-/**
- * The souls that a single server will import at its next start: those of `--souls`, or those of a data folder that
- * is not migrated yet.
- */
-export async function readPendingSouls({ store, options: { soulsFile, dataDir } }: ProcessDeps) {
+/** The file that a single server reads instead of the stored souls: that of `--souls`, or of an unmigrated folder. */
+export async function findSoulsFile({ store, options: { soulsFile, dataDir } }: ProcessDeps) {
   const mayBeLegacy = dataDir && (await openVillageSouls(store, firstVillage)).souls === undefined;
-  const file = soulsFile ?? (mayBeLegacy && legacySoulsFile(dataDir));
+  return soulsFile ?? (mayBeLegacy ? legacySoulsFile(dataDir) : undefined);
+}
+
+export async function readPendingSouls(deps: ProcessDeps) {
+  const file = await findSoulsFile(deps);
   return file ? readSoulsFile(file) : accept([]);
 }
 

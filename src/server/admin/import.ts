@@ -12,12 +12,11 @@ import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, errorMessage, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { errorReason } from "../base/file-system.ts";
-import { openVillageSouls, writeSoulsFile } from "../residents/souls.ts";
 import * as format from "../store/format.ts";
-import { formatSouls, readSoulsFile } from "../store/records.ts";
+import { formatSouls, openVillageSouls, readSoulsFile, writeSoulsFile } from "../store/records.ts";
 import type { Store } from "../store/store.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
-import { decodeExport, type ExportedEntry, exportedTables } from "./export.ts";
+import { decodeExport, type ExportedEntry, exportedTables, findSoulsFile } from "./export.ts";
 import { isServerRunning } from "./status.ts";
 
 /** What the first pass has learnt about the file. */
@@ -68,7 +67,7 @@ async function verifyFile(file: FileHandle, { showProgress }: ProcessDeps): Prom
 }
 
 async function verifyTarget(mayReplace: boolean, deps: ProcessDeps) {
-  const { store, options } = deps;
+  const { store } = deps;
   if (await isServerRunning(deps))
     throw new Error(
       "a server is using the data. Stop it first, or wait 20 seconds if it has crashed",
@@ -86,7 +85,8 @@ async function verifyTarget(mayReplace: boolean, deps: ProcessDeps) {
     const { length } = await store.table(spec).list("");
     if (length > 0) used.push(`${spec.name}: ${length}`);
   }
-  if (options.soulsFile && existsSync(options.soulsFile)) used.push(options.soulsFile);
+  const soulsFile = await findSoulsFile(deps);
+  if (soulsFile && existsSync(soulsFile)) used.push(soulsFile);
   if (used.length > 0) {
     const shown = [...used.slice(0, 6), ...(used.length > 6 ? ["…"] : [])].join(", ");
     throw new Error(
@@ -164,7 +164,7 @@ function specOf({ table }: ExportedEntry) {
   throw new Error(`the file is damaged or from a newer version: the table "${table}" is unknown`);
 }
 
-/** Otherwise the file would replace the imported souls at the next start. */
+/** Otherwise the next start would use the old souls in the file instead of the imported ones. */
 async function updateSoulsFile(store: Store, file: string): Promise<void> {
   const { souls = [] } = await openVillageSouls(store, firstVillage);
   const current = readSoulsFile(file);

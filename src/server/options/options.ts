@@ -55,7 +55,7 @@ interface DerivedOptions {
   /** Undefined: the server keeps nothing on its disk. */
   readonly dataDir: string | undefined;
   readonly isDataDirNamed: boolean;
-  /** The file of `--souls`, unless the server is in a cluster. Its souls replace the stored ones at each start. */
+  /** The file of `--souls`, unless the server is in a cluster. Its souls are used instead of the stored ones. */
   readonly soulsFile: string | undefined;
   /** How naras with a tunnel get addresses. Undefined: there are no tunnels. */
   readonly mesh: Addressing | undefined;

@@ -1,5 +1,13 @@
 import { spawnSync } from "node:child_process";
-import { chmodSync, existsSync, mkdtempSync, rmSync, statSync, symlinkSync } from "node:fs";
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -8,7 +16,10 @@ import { createSystemRandom } from "../../adapters/random.ts";
 import type { LogLine, Random } from "../../nara/base/ports.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import type { Options } from "../options/options.ts";
+import { createFolderStore, openStore, storeFolderIn } from "../store/folder-store.ts";
+import { upgradeFormat } from "../store/format.ts";
 import { createMemoryStore } from "../store/local-store.ts";
+import { legacySoulsFile } from "../store/records.ts";
 import { chooseResidents, mintResidents } from "./souls.ts";
 
 /** Returns different bytes at each call, but the same in each run of the test. */
@@ -123,10 +134,39 @@ test("a new souls file gets the stored souls, only for its owner, and brings the
   (await choose(fromFile(file), source)).release();
   expect(statSync(file).mode & 0o777).toBe(0o600);
   expect(statSync(dirname(file)).mode & 0o777).toBe(0o700);
-  await choose(fromStore(3), target);
   expect((await choose(fromFile(file), target)).names).toEqual(names);
   expect((await choose(fromStore(2), target)).names).toEqual(names);
 });
+
+test("a souls file with other residents leaves the stored souls for a start without it", async () => {
+  const [store, file] = [newStore(), join(newFolder(), "souls")];
+  const stored = await choose(fromStore(2), store);
+  const other = await choose(fromFile(file));
+  other.release();
+  expect((await choose(fromFile(file), store)).names).toEqual(other.names);
+  expect((await choose(fromStore(2), store)).names).toEqual(stored.names);
+});
+
+test.for(["store", "legacy file"])(
+  "a read-only default folder provides the souls in its %s",
+  async (place) => {
+    const [folder, clock] = [newFolder(), createVirtualClock()];
+    const writable = createFolderStore({ folder: storeFolderIn(folder), clock, log: () => {} });
+    const { names } = await (place === "store"
+      ? choose(fromStore(2), writable)
+      : choose({ souls: legacySoulsFile(folder), residents: 2 }));
+    await writable.close();
+    mkdirSync(storeFolderIn(folder), { recursive: true });
+    chmodSync(storeFolderIn(folder), 0o500);
+    const opened = await openStore({ clock, log: () => {} }, folder, false, () => {});
+    chmodSync(storeFolderIn(folder), 0o700);
+    if (!opened.ok) throw new Error(opened.refusal);
+    onTestFinished(opened.value.close);
+    // Modes do not restrict root, whose server migrates the folder instead.
+    await upgradeFormat(opened.value);
+    expect((await choose(fromStore(2), opened.value)).names).toEqual(names);
+  },
+);
 
 test("stored souls that cannot be read for a moment are not replaced", async () => {
   const store = newStore();

@@ -1,20 +1,19 @@
 /**
  * The souls of the residents. They are in the table `souls`, one entry for each village, so that every server can
- * run them and name them as guides. The file of `--souls` is an import and export of the first village's entry.
+ * run them and name them as guides. The file of `--souls` takes precedence over the first village's entry,
+ * but never removes a soul from it.
  */
-import { existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { platform } from "node:os";
-import { dirname } from "node:path";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { accept, type Outcome } from "../../nara/base/outcome.ts";
 import type { Clock, Log, Random } from "../../nara/base/ports.ts";
-import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { type Identity, mintIdentity } from "../../nara/identity/identity.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
-import { errorReason, lockFile, replaceFile } from "../base/file-system.ts";
+import { lockFile } from "../base/file-system.ts";
 import { defaultResidents } from "../options/option-table.ts";
 import type { Options } from "../options/options.ts";
-import { formatSouls, parseSouls, readSoulsFile } from "../store/records.ts";
-import { compareAndSwap, type Store, tables } from "../store/store.ts";
+import { openVillageSouls, readSoulsFile, writeSoulsFile } from "../store/records.ts";
+import type { Store } from "../store/store.ts";
 
 export interface SoulsDeps {
   readonly store: Store;
@@ -68,7 +67,11 @@ export async function chooseResidents(
     ...mintResidents(Math.max(0, countFor(known) - known.length), random, known),
   ];
   const save = async (): Promise<void> => {
-    if (all.length > 0 && (await entry.write(all)) !== "stored")
+    // The store may have the only copy of a soul that the file lacks.
+    const isSuperset = (entry.souls ?? []).every((stored) =>
+      all.some(({ soulText }) => soulText === stored.soulText),
+    );
+    if (all.length > 0 && isSuperset && (await entry.write(all)) !== "stored")
       warn("the souls cannot be stored, so the next start may have other residents");
     if (!file || all.length === given.length) return;
     const isMissing = !existsSync(file);
@@ -118,40 +121,6 @@ export async function soulsOfVillage(
   const isOvertaken =
     (await entry.write(souls)) === "exists" && (await openVillageSouls(deps.store, village)).souls;
   return isOvertaken ? soulsOfVillage(deps, village, count, { claimName }) : souls.slice(0, count);
-}
-
-/** Reads the souls of a village. `write` is a compare-and-swap, so it never replaces an entry that was unreadable. */
-export async function openVillageSouls(store: Store, village: number) {
-  const table = store.table(tables.souls);
-  const key = String(village);
-  const stored = await table.get(key);
-  const parsed = stored && parseSouls(fromUtf8(stored));
-  return {
-    /** Undefined if there is no entry. */
-    souls: parsed && (parsed.ok ? parsed.value : []),
-    write: (souls: readonly Identity[]) =>
-      compareAndSwap(table, key, stored, utf8(formatSouls(souls))),
-  };
-}
-
-/** A new file, and a new folder for it, can be read only by their owner. */
-export async function writeSoulsFile(
-  file: string,
-  souls: readonly Identity[],
-  mode: "append" | "replace",
-): Promise<Outcome<void>> {
-  try {
-    // The last line of an existing file may have no end.
-    const start =
-      mode === "append" && existsSync(file)
-        ? `${readFileSync(file, "utf8")}\n`
-        : "# Whoever has one of these souls is that nara.\n";
-    mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-    await replaceFile(file, start + formatSouls(souls), 0o600);
-    return accept(undefined);
-  } catch (error) {
-    return refuse(`souls file ${file} cannot be written (${errorReason(error)})`);
-  }
 }
 
 /** Windows has no such modes. */

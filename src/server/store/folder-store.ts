@@ -13,6 +13,7 @@ import pLimit from "p-limit";
 import * as v from "valibot";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Clock, Log } from "../../nara/base/ports.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
 import type { ServerContext } from "../base/context.ts";
 import {
   connectToHolder,
@@ -23,6 +24,7 @@ import {
 } from "../base/file-system.ts";
 import { limits } from "../base/limits.ts";
 import { createLocalStore, createMemoryStore, type TableMedium } from "./local-store.ts";
+import { openVillageSouls, readFirstSouls } from "./records.ts";
 import { decodeJson, type Store } from "./store.ts";
 
 type FolderDeps = Pick<ServerContext, "clock" | "log">;
@@ -36,7 +38,7 @@ export const storeFolderIn = (dataFolder: string): string => join(dataFolder, "s
 
 /**
  * Opens the store for a server. A folder that the operator has named must be usable. Otherwise the store is in
- * memory, with a warning.
+ * memory, with a warning. A read-only folder still provides the souls of the first village.
  *
  * @param dataFolder undefined stores everything in memory
  */
@@ -49,15 +51,38 @@ export async function openStore(
   if (dataFolder === undefined) return accept(createMemoryStore(deps.clock));
   const unusable = (why: string): Outcome<Store> => {
     if (isNamed) return refuse(`${why}: choose another folder with --data-dir`);
-    const text = `${why}, so souls, names and looks last until the end`;
+    const text = `${why}, so new souls, names and looks last until the end`;
     deps.log({ level: "warn", service: "store", text });
     return accept(createMemoryStore(deps.clock));
   };
+  const writable = await createWritableFolder(storeFolderIn(dataFolder));
+  if (!writable.ok) {
+    const inMemory = unusable(writable.refusal);
+    if (inMemory.ok) await copyFirstSouls(deps.clock, dataFolder, inMemory.value);
+    return inMemory;
+  }
   const opened = await openDataFolder(deps, dataFolder, serve);
   if (!opened.ok) return unusable(opened.refusal);
   if (opened.value.type === "direct") return accept(opened.value.store);
   opened.value.connection.destroy();
   return unusable(`another server uses ${storeFolderIn(dataFolder)}`);
+}
+
+async function createWritableFolder(folder: string): Promise<Outcome<void>> {
+  try {
+    await mkdir(folder, { recursive: true, mode: 0o700 });
+    await access(folder, constants.W_OK);
+    return accept(undefined);
+  } catch (error) {
+    return refuse(`${folder} cannot be written (${errorReason(error)})`);
+  }
+}
+
+/** Logs nothing, because the operator has already been warned about the folder. */
+async function copyFirstSouls(clock: Clock, dataFolder: string, target: Store): Promise<void> {
+  const source = createFolderStore({ clock, folder: storeFolderIn(dataFolder), log() {} });
+  const souls = await readFirstSouls(source, dataFolder).finally(source.close);
+  if (souls.ok) await (await openVillageSouls(target, firstVillage)).write(souls.value);
 }
 
 /**
@@ -73,12 +98,8 @@ export async function openDataFolder(
 ): Promise<Outcome<FolderAccess>> {
   const warn = (text: string): void => deps.log({ level: "warn", service: "store", text });
   const folder = storeFolderIn(dataFolder);
-  try {
-    await mkdir(folder, { recursive: true, mode: 0o700 });
-    await access(folder, constants.W_OK);
-  } catch (error) {
-    return refuse(`${folder} cannot be written (${errorReason(error)})`);
-  }
+  const writable = await createWritableFolder(folder);
+  if (!writable.ok) return writable;
   // It touches no file until a table is opened.
   const store = createFolderStore({ ...deps, folder });
   const lock = await lockFile(folder, (connection) => {

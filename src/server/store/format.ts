@@ -13,7 +13,7 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { decodeSyncEvent } from "../../nara/events/sync-event.ts";
 import { type Acquaintance, acquaintanceType } from "../../nara/trust/acquaintances.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
-import { formatSouls, parseLooks, readSoulsFile } from "./records.ts";
+import { formatSouls, legacySoulsFile, parseLooks, readSoulsFile } from "./records.ts";
 import { encodeJson, type Store, type TableSpec, tables } from "./store.ts";
 
 /**
@@ -87,15 +87,13 @@ export async function upgradeFormat(store: Store, soulsFile?: string): Promise<O
   return accept(undefined);
 }
 
-/** Where a data folder had the souls of the first village before format 2. */
-export const legacySoulsFile = (dataFolder: string): string => join(dataFolder, "souls");
-
 /**
- * Copies the souls file into the store, with the files that release 0.2 had beside it. The files stay as they are,
- * and nothing in the store is replaced.
+ * Copies the souls file of the data folder into the store, with the files that release 0.2 had beside the souls file
+ * in use. The files stay as they are, and nothing in the store is replaced.
  */
 async function importResidentFiles(store: Store, namedFile?: string): Promise<void> {
-  const file = namedFile ?? (store.folder && legacySoulsFile(dirname(store.folder)));
+  const ownFile = store.folder && legacySoulsFile(dirname(store.folder));
+  const file = namedFile ?? ownFile;
   if (file === undefined) return;
   const create = async (spec: TableSpec, key: string, value: Uint8Array): Promise<void> => {
     const result = await store.table(spec).create(key, value);
@@ -104,8 +102,8 @@ async function importResidentFiles(store: Store, namedFile?: string): Promise<vo
   const linesOf = async (ending: string): Promise<string[]> =>
     (await readFile(`${file}.${ending}`, "utf8").catch(() => "")).split("\n");
 
-  // A named file is imported at every start.
-  const souls = namedFile === undefined ? readSoulsFile(file) : accept([]);
+  // Also while `--souls` names another file, because a later start without it needs these souls.
+  const souls = ownFile ? readSoulsFile(ownFile) : accept([]);
   if (!souls.ok) throw new Error(souls.refusal);
   if (souls.value.length > 0)
     await create(tables.souls, String(firstVillage), utf8(formatSouls(souls.value)));

@@ -2,17 +2,19 @@
  * The stored records that identify a nara, for all parts of the server and for its commands: the owner of a name,
  * a registration, the looks, and the souls of residents.
  */
-import { readFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import * as v from "valibot";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
-import { fromUtf8 } from "../../nara/codec/utf8.ts";
+import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { type Identity, identityNamed } from "../../nara/identity/identity.ts";
 import { parseSoul } from "../../nara/identity/soul.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
-import { errorCode, errorReason } from "../base/file-system.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
+import { errorCode, errorReason, replaceFile } from "../base/file-system.ts";
 import { limits } from "../base/limits.ts";
-import { decodeJson, type Store, tables } from "./store.ts";
+import { compareAndSwap, decodeJson, type Store, tables } from "./store.ts";
 
 /**
  * The key that has proven this name, according to the store. Commands and reports attribute no other key to a name.
@@ -126,4 +128,47 @@ function residentOf(words: readonly string[]): Outcome<Identity> {
   return resident === undefined
     ? refuse("its name is not 1 to 63 of a–z, 0–9 and “-”")
     : accept(resident);
+}
+
+/** Reads the souls of a village. `write` is a compare-and-swap, so it never replaces an entry that was unreadable. */
+export async function openVillageSouls(store: Store, village: number) {
+  const table = store.table(tables.souls);
+  const key = String(village);
+  const stored = await table.get(key);
+  const parsed = stored && parseSouls(fromUtf8(stored));
+  return {
+    /** Undefined if there is no entry. */
+    souls: parsed && (parsed.ok ? parsed.value : []),
+    write: (souls: readonly Identity[]) =>
+      compareAndSwap(table, key, stored, utf8(formatSouls(souls))),
+  };
+}
+
+/** A new file, and a new folder for it, can be read only by their owner. */
+export async function writeSoulsFile(
+  file: string,
+  souls: readonly Identity[],
+  mode: "append" | "replace",
+): Promise<Outcome<void>> {
+  try {
+    // The last line of an existing file may have no end.
+    const start =
+      mode === "append" && existsSync(file)
+        ? `${readFileSync(file, "utf8")}\n`
+        : "# Whoever has one of these souls is that nara.\n";
+    mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
+    await replaceFile(file, start + formatSouls(souls), 0o600);
+    return accept(undefined);
+  } catch (error) {
+    return refuse(`souls file ${file} cannot be written (${errorReason(error)})`);
+  }
+}
+
+/** Where a data folder had the souls of the first village before format 2. */
+export const legacySoulsFile = (dataFolder: string): string => join(dataFolder, "souls");
+
+/** The souls of the first village in a data folder, whether or not it has been migrated. */
+export async function readFirstSouls(store: Store, dataFolder: string) {
+  const { souls } = await openVillageSouls(store, firstVillage);
+  return souls ? accept(souls) : readSoulsFile(legacySoulsFile(dataFolder));
 }
