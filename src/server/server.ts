@@ -8,6 +8,7 @@ import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Log, Ports } from "../nara/base/ports.ts";
 import type { MemoryProfile } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
+import type { Nara } from "../nara/nara.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
 import { serveStatus } from "./admin/status.ts";
 import { createApi } from "./api/api.ts";
@@ -31,7 +32,6 @@ import { createRelay } from "./relay/relay.ts";
 import { createEmbeddedNaras } from "./residents/embedded-naras.ts";
 import { createHeapGuard, watchHeap } from "./residents/heap-guard.ts";
 import { guideOf, prepareResidents } from "./residents/own-residents.ts";
-import { type Resident, startWebsiteResidents, websiteMemory } from "./residents/residents.ts";
 import { chooseResidents } from "./residents/souls.ts";
 import { watchCapacity } from "./store/capacity.ts";
 import { upgradeFormat } from "./store/format.ts";
@@ -49,7 +49,7 @@ export interface ServerDeps {
   readonly pageFolder: string;
   /** Benchmarks replace `limits.source`. */
   readonly sourceLimits?: SourceLimits;
-  createResident(identity: Identity, ports: Ports, memory: MemoryProfile): Resident;
+  createResident(identity: Identity, ports: Ports, memory: MemoryProfile): Nara;
 }
 
 export interface RunningServer {
@@ -74,7 +74,7 @@ export async function startServer(deps: ServerDeps): Promise<Outcome<RunningServ
     for (const stopPart of stops.splice(0).reverse()) await stopPart();
   };
   try {
-    return accept({ ...(await startParts(deps, (one) => void stops.push(one))), stop });
+    return accept({ ...(await startComponents(deps, (step) => void stops.push(step))), stop });
   } catch (error) {
     await stop();
     if (error instanceof StartRefused) return refuse(error.message);
@@ -82,7 +82,7 @@ export async function startServer(deps: ServerDeps): Promise<Outcome<RunningServ
   }
 }
 
-async function startParts(
+async function startComponents(
   { options, log, pageFolder, sourceLimits, createResident }: ServerDeps,
   atStop: (stop: () => unknown) => void,
 ): Promise<Omit<RunningServer, "stop">> {
@@ -174,10 +174,16 @@ async function startParts(
   atStop(api.stop);
 
   // The residents.
-  const create = (identity: Identity, ports: Ports, memory = websiteMemory) =>
-    createResident(identity, { ...ports, erasures }, memory);
   const residents = must(
-    await prepareResidents({ ...shared, options, identities, homes, embeddedNaras, relay, create }),
+    await prepareResidents({
+      ...shared,
+      options,
+      identities,
+      homes,
+      embeddedNaras,
+      relay,
+      createResident,
+    }),
   );
 
   // Monitoring.
@@ -234,11 +240,7 @@ async function startParts(
 
   // The residents come last and leave first.
   await first.save?.();
-  villages.startHosting(async (village, plaza) =>
-    typeof village === "number"
-      ? residents.start(village, plaza)
-      : startWebsiteResidents({ ...context, create }, plaza),
-  );
+  villages.startHosting(residents.start);
   atStop(() => villages.stopHosting().then(residents.dump));
   const guarded = { villages, memory: options.memoryMode, residents: residents.running };
   atStop(watchHeap(createHeapGuard({ ...context, ...guarded })));

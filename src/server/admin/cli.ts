@@ -18,8 +18,7 @@ import { openDataFolder, storeFolderIn } from "../store/folder-store.ts";
 import { currentFormat, readUsableFormat } from "../store/format.ts";
 import type { AdminArgs, AdminCommand, AdminDeps, ProcessDeps } from "./command.ts";
 import { eraseCommand, inspectCommand } from "./erasure-commands.ts";
-import { exportCommand } from "./export.ts";
-import { importCommand } from "./import.ts";
+import { exportCommand, importCommand } from "./export-import.ts";
 import { blockCommand, reportsCommand, unblockCommand } from "./moderation.ts";
 import { isServerRunning, statusCommand } from "./status.ts";
 

@@ -16,7 +16,7 @@ import { quoted } from "../options/given-options.ts";
 import { parseSouls, readProvenKey, readRegistration } from "../store/records.ts";
 import { type TableId, tables } from "../store/store.ts";
 import { type AdminCommand, dateOf, type ProcessDeps } from "./command.ts";
-import { readPendingSouls } from "./export.ts";
+import { readPendingSouls } from "./export-import.ts";
 
 export const inspectCommand: AdminCommand<ProcessDeps> = {
   operands: ["NAME"],

@@ -14,29 +14,17 @@ import { limits } from "../base/limits.ts";
 import type { Metrics } from "../base/metrics.ts";
 import type { Bus } from "../cluster/bus.ts";
 import { writeTombstones } from "../erasure/erasures.ts";
-import type { Store } from "../store/store.ts";
 import { type ApiCaller, type ApiHandlers, responseTo } from "./handler.ts";
-import {
-  createMailHandlers,
-  createMailNotifications,
-  type MailDeps,
-  type MailNotifications,
-} from "./mail.ts";
+import { createMailHandlers, createMailNotifications, type MailDeps } from "./mail.ts";
 import { createRegistrar, type RegistrarDeps } from "./registrations.ts";
 import { createReportHandlers, type ReportDeps } from "./reports.ts";
-import {
-  createRecoveryHandlers,
-  createSyncHandlers,
-  deleteSyncedData,
-  renewSegments,
-} from "./sync.ts";
+import { createRecoveryHandlers, createSyncHandlers, deleteSyncedData } from "./sync.ts";
 
 export interface ApiDeps
   extends LookUpDeps,
+    Omit<MailDeps, "notifications" | "register">,
     Pick<ReportDeps, "crypto" | "log">,
-    Pick<MailDeps, "notify" | "erasures" | "refusesFriendRequests">,
     Pick<RegistrarDeps, "villageOf"> {
-  readonly store: Store;
   readonly bus: Bus;
   readonly clock: Clock;
   readonly metrics: Metrics;
@@ -48,16 +36,12 @@ export interface ApiDeps
   readonly pushHandlers?: Partial<ApiHandlers> | undefined;
 }
 
-export interface Api {
-  handle(caller: ApiCaller, method: string, params: unknown): Promise<Outcome<unknown, ApiError>>;
-  readonly onMail: MailNotifications["subscribe"];
-  stop(): void;
-}
+export type Api = ReturnType<typeof createApi>;
 
-export function createApi(deps: ApiDeps): Api {
+export function createApi(deps: ApiDeps) {
   const { store, isSyncEnabled } = deps;
   const notifications = createMailNotifications(deps.bus, deps.clock);
-  const register = createRegistrar({ ...deps, renewData: (key) => renewSegments(store, key) });
+  const register = createRegistrar(deps);
   const handlers: Partial<ApiHandlers> = {
     ...createMailHandlers({ ...deps, notifications, register }),
     ...createDirectoryHandlers(deps),
@@ -77,7 +61,7 @@ export function createApi(deps: ApiDeps): Api {
     caller: ApiCaller,
     method: Method,
     params: unknown,
-  ): ReturnType<Api["handle"]> => {
+  ): Promise<Outcome<unknown, ApiError>> => {
     const handler = handlers[method];
     if (handler === undefined) return refuse("unsupported");
     const parsed = v.safeParse(apiMethods[method].params, params, { abortEarly: true });
@@ -88,7 +72,11 @@ export function createApi(deps: ApiDeps): Api {
   };
 
   return {
-    handle: async (caller, method, params) =>
+    handle: async (
+      caller: ApiCaller,
+      method: string,
+      params: unknown,
+    ): ReturnType<typeof dispatch> =>
       isMethod(method) ? dispatch(caller, method, params) : refuse("unsupported"),
     onMail: notifications.subscribe,
     stop: notifications.stop,

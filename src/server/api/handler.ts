@@ -24,6 +24,9 @@ export interface ApiCaller extends Correspondent {
   waitUntil(work: Promise<unknown>): void;
 }
 
+/** Creates or renews the caller's registration in the background. After a failure, the next call tries again. */
+export type Register = (caller: ApiCaller) => void;
+
 /** The parameters have been validated. A handler never rejects. */
 export type ApiHandlers<Methods extends ApiMethod = ApiMethod> = {
   readonly [Method in Methods]: (

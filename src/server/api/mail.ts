@@ -21,19 +21,25 @@ import {
   type SendResult,
 } from "../../nara/base/server-api.ts";
 import { limits } from "../base/limits.ts";
-import type { Bus, BusSubscription } from "../cluster/bus.ts";
+import type { Bus } from "../cluster/bus.ts";
 import type { NaraSet } from "../erasure/purge.ts";
 import { dayOf, growthOf } from "../store/capacity.ts";
-import { createKeyQueues } from "../store/key-queues.ts";
-import { decodeJson, encodeJson, type Store, tables, type WriteResult } from "../store/store.ts";
+import {
+  createKeyQueues,
+  decodeJson,
+  encodeJson,
+  type Store,
+  tables,
+  type WriteResult,
+} from "../store/store.ts";
 import {
   type ApiCaller,
   type ApiHandlers,
   type Correspondent,
   currentMonth,
+  type Register,
   responseTo,
 } from "./handler.ts";
-import type { Register } from "./registrations.ts";
 
 export interface UnseenMail {
   readonly to: Correspondent;
@@ -256,13 +262,7 @@ function toUnseenMail(
   };
 }
 
-export interface MailNotifications {
-  /** Resolves after the first attempt, with whether the user is looking at the nara. */
-  send(key: string): Promise<boolean>;
-  /** @param deliver resolves with the focus flag, or undefined if the nara did not respond */
-  subscribe(key: string, deliver: () => Promise<boolean | undefined>): BusSubscription;
-  stop(): void;
-}
+type MailNotifications = ReturnType<typeof createMailNotifications>;
 
 const timeoutMs = 5000;
 /** During a failover of the bus, a connected nara looks like an absent one, so every miss is retried. */
@@ -270,7 +270,7 @@ const backoff = { firstMs: 1000, maxRetries: 6 };
 const subjectOf = (key: string): string => `mail for ${key}`;
 
 /** Tells a connected nara that it has new mail, over the bus, at whichever server its tunnel is. */
-export function createMailNotifications(bus: Bus, clock: Pick<Clock, "after">): MailNotifications {
+export function createMailNotifications(bus: Bus, clock: Pick<Clock, "after">) {
   /** At most one timer for each recipient. */
   const retries = new Map<string, Cancel>();
   let isStopped = false;
@@ -294,8 +294,10 @@ export function createMailNotifications(bus: Bus, clock: Pick<Clock, "after">): 
   };
 
   return {
-    send: (key) => send(key, 0),
-    subscribe: (key, deliver) =>
+    /** Resolves after the first attempt, with whether the user is looking at the nara. */
+    send: (key: string) => send(key, 0),
+    /** @param deliver resolves with the focus flag, or undefined if the nara did not respond */
+    subscribe: (key: string, deliver: () => Promise<boolean | undefined>) =>
       bus.subscribe(subjectOf(key), async () => {
         const isFocused = await deliver();
         return isFocused === undefined ? undefined : Uint8Array.of(Number(isFocused));

@@ -25,9 +25,9 @@ import type { PushPayload } from "../../shared/server-contract.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { growthOf } from "../store/capacity.ts";
-import { createKeyQueues } from "../store/key-queues.ts";
 import {
   compareAndSwap,
+  createKeyQueues,
   decodeJson,
   encodeJson,
   type Store,

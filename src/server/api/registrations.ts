@@ -9,20 +9,16 @@ import { limits } from "../base/limits.ts";
 import { growthOf } from "../store/capacity.ts";
 import { registrationSchema } from "../store/records.ts";
 import { decodeJson, encodeJson, type Store, tables } from "../store/store.ts";
-import type { ApiCaller } from "./handler.ts";
+import type { ApiCaller, Register } from "./handler.ts";
+import { renewSegments } from "./sync.ts";
 
 export interface RegistrarDeps {
   readonly store: Store;
   readonly clock: Pick<Clock, "nowNs">;
   villageOf(name: string): Promise<number | undefined>;
-  /** Extends the lifetime of the data of this public key, and resolves with whether that succeeded. */
-  renewData(key: string): Promise<boolean>;
 }
 
-/** Creates or renews the caller's registration in the background. After a failure, the next call tries again. */
-export type Register = (caller: ApiCaller) => void;
-
-export function createRegistrar({ store, clock, villageOf, renewData }: RegistrarDeps): Register {
+export function createRegistrar({ store, clock, villageOf }: RegistrarDeps): Register {
   const table = store.table(tables.registrations);
   const running = new Set<string>();
   /** When the registration of each connection is due again, so that most requests read nothing. */
@@ -35,7 +31,7 @@ export function createRegistrar({ store, clock, villageOf, renewData }: Registra
     const previous = decodeJson(registrationSchema, stored);
     if (previous !== undefined) {
       if (nowMs < previous.renewedAtMs + limits.api.renewalMs) return previous.renewedAtMs;
-      if (!(await renewData(key))) return undefined;
+      if (!(await renewSegments(store, key))) return undefined;
     }
     const village = (await villageOf(name)) ?? previous?.village;
     const value = encodeJson({ key, village, renewedAtMs: nowMs });
@@ -43,7 +39,7 @@ export function createRegistrar({ store, clock, villageOf, renewData }: Registra
     const result = await quota.write("registrations", growth, () => table.put(name, value));
     if (result !== "stored") return undefined;
     // Data can be older than the first registration, if a quota has delayed that.
-    if (previous === undefined) await renewData(key);
+    if (previous === undefined) await renewSegments(store, key);
     return nowMs;
   };
 

@@ -8,17 +8,16 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
 import type { Metrics } from "../base/metrics.ts";
 import { growthOf } from "../store/capacity.ts";
-import { createKeyQueues } from "../store/key-queues.ts";
 import {
   compareAndSwap,
+  createKeyQueues,
   decodeJson,
   encodeJson,
   type Store,
   tables,
   type WriteResult,
 } from "../store/store.ts";
-import { type ApiHandlers, currentMonth, responseTo } from "./handler.ts";
-import type { Register } from "./registrations.ts";
+import { type ApiHandlers, currentMonth, type Register, responseTo } from "./handler.ts";
 
 export interface SyncDeps {
   readonly store: Store;
@@ -29,7 +28,7 @@ export interface SyncDeps {
 
 type SyncHandlers = ApiHandlers<"sync.list" | "sync.read" | "sync.append">;
 
-export const segmentTables = (store: Store) =>
+const segmentTables = (store: Store) =>
   [store.table(tables.segments), store.table(tables.reserveSegments)] as const;
 
 /**

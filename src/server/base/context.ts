@@ -5,6 +5,7 @@ import { createSystemClock } from "../../adapters/clock.ts";
 import { createNodeCrypto, createServerCrypto } from "../../adapters/crypto/server-crypto.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
 import type { Clock, Crypto, Log, LogLevel, LogLine, Random } from "../../nara/base/ports.ts";
+import { sleep } from "../../nara/base/retry.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { limits } from "./limits.ts";
 import { createMetrics, type Metrics } from "./metrics.ts";
@@ -72,4 +73,10 @@ export function createWarn(log: Log, nowMs: () => number): Warn {
     skipped = 0;
     log({ level: "warn", service, text: `${text}${more}` });
   };
+}
+
+/** Resolves when something is true, or after `maxMs`. It asks every 20 ms, so use it only when the server stops. */
+export async function waitUntil(clock: Clock, maxMs: number, isTrue: () => boolean): Promise<void> {
+  const endMs = clock.monotonicMs() + maxMs;
+  while (!isTrue() && clock.monotonicMs() < endMs) await sleep(clock, 20);
 }

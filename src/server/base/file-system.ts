@@ -11,6 +11,7 @@ import {
   lstatSync,
   mkdirSync,
   mkdtempSync,
+  readFileSync,
   realpathSync,
   rmSync,
   symlinkSync,
@@ -20,6 +21,7 @@ import { connect, createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 import { getSystemErrorMap } from "node:util";
+import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 
 /** The code of a system error, such as `ENOENT`. Undefined for other errors. */
 export const errorCode = (error: unknown): string | undefined =>
@@ -29,6 +31,21 @@ export const errorCode = (error: unknown): string | undefined =>
 export function errorReason(error: unknown): string | undefined {
   const code = errorCode(error);
   return [...getSystemErrorMap().values()].find(([name]) => name === code)?.[1] ?? code;
+}
+
+/**
+ * A refusal continues a sentence that names the file.
+ *
+ * @param ifMissing the text of a file that need not exist
+ */
+export function readTextFile(file: string, ifMissing?: string): Outcome<string> {
+  try {
+    // Some editors begin a file with a byte order mark.
+    return accept(readFileSync(file, "utf8").replace(/^\u{feff}/u, ""));
+  } catch (error) {
+    if (ifMissing !== undefined && errorCode(error) === "ENOENT") return accept(ifMissing);
+    return refuse(`cannot be read (${errorReason(error)})`);
+  }
 }
 
 /** Only a crash leaves an unfinished file, and the next write removes it. */

@@ -60,19 +60,9 @@ export interface MetricsSample {
   readonly tables: ReadonlyMap<string, { readonly entries: number; readonly ratio: number }>;
 }
 
-export interface Metrics {
-  add<Name extends CounterName>(name: Name, amount: number, ...label: LabelOf<Name>): void;
-  /** Counts something that was rejected. */
-  refuse(reason: string): void;
-  /** Records the duration of a mesh request. */
-  observeMs(durationMs: number): void;
-  /** Starts measuring the process: CPU, memory, open files, garbage collection and event loop lag. */
-  watchProcess(): void;
-  /** All metrics in the Prometheus text format. */
-  text(sample: MetricsSample): Promise<string>;
-}
+export type Metrics = ReturnType<typeof createMetrics>;
 
-export function createMetrics(): Metrics {
+export function createMetrics() {
   const registry = new Registry();
   const config = (name: string, help: string, label?: string) => ({
     name: metricPrefix + name,
@@ -97,7 +87,11 @@ export function createMetrics(): Metrics {
   });
   new Gauge(config("build_info", otherMetrics.build_info, "version")).set({ version }, 1);
 
-  const add: Metrics["add"] = (name, amount, ...label) =>
+  const add = <Name extends CounterName>(
+    name: Name,
+    amount: number,
+    ...label: LabelOf<Name>
+  ): void =>
     counterByName
       .get(name)
       ?.labels(...label)
@@ -105,10 +99,14 @@ export function createMetrics(): Metrics {
 
   return {
     add,
-    refuse: (reason) => add("refusals", 1, reason),
-    observeMs: (durationMs) => durations.observe(durationMs / 1000),
+    /** Counts something that was rejected. */
+    refuse: (reason: string) => add("refusals", 1, reason),
+    /** Records the duration of a mesh request. */
+    observeMs: (durationMs: number) => durations.observe(durationMs / 1000),
+    /** Starts measuring the process: CPU, memory, open files, garbage collection and event loop lag. */
     watchProcess: () => collectDefaultMetrics({ register: registry }),
-    text(sample) {
+    /** All metrics in the Prometheus text format. */
+    text(sample: MetricsSample) {
       const values = new Map(Object.entries(sample.gauges));
       for (const [name, gauge] of gaugeByName) {
         const value = values.get(name);

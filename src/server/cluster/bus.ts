@@ -87,19 +87,13 @@ export function createMemoryBus(): Bus {
   };
 }
 
-export interface OpenBusRequests {
-  /** Calls `send` with a new id. After `timeoutMs` the request ends with "no answer". */
-  start(timeoutMs: number, send: (id: string) => void): Promise<BusAnswer>;
-  end(id: string, answer: BusAnswer): void;
-  loseAll(): void;
-}
-
-export function createOpenRequests(): OpenBusRequests {
+export function createOpenRequests() {
   const open = new Map<string, (answer: BusAnswer) => void>();
   let count = 0;
   const end = (id: string, answer: BusAnswer): void => open.get(id)?.(answer);
   return {
-    start: (timeoutMs, send) =>
+    /** Calls `send` with a new id. After `timeoutMs` the request ends with "no answer". */
+    start: (timeoutMs: number, send: (id: string) => void): Promise<BusAnswer> =>
       new Promise((resolve) => {
         count += 1;
         const id = String(count);

@@ -11,13 +11,6 @@ import { createNatsBus } from "./nats-bus.ts";
 import { type NatsCredentialOptions, openNatsLink } from "./nats-link.ts";
 import { createNatsStore } from "./nats-store.ts";
 
-export interface Cluster {
-  readonly store: Store;
-  readonly bus: Bus;
-  readonly leases: Leases;
-  close(): Promise<void>;
-}
-
 export interface ClusterSettings extends NatsCredentialOptions {
   /** Empty for a server alone. */
   readonly nats: readonly string[];
@@ -30,7 +23,7 @@ export interface ClusterSettings extends NatsCredentialOptions {
 export async function openCluster(
   context: ServerContext,
   { nats, dataDir, isDataDirNamed, ...credentials }: ClusterSettings,
-): Promise<Outcome<Cluster>> {
+): Promise<Outcome<ReturnType<typeof clusterOf>>> {
   if (nats.length === 0) {
     const bus = createMemoryBus();
     const store = await openStore(context, dataDir, isDataDirNamed, (connection, store) =>
@@ -51,7 +44,7 @@ export async function openCluster(
   return accept({ ...cluster, close: () => cluster.close().then(link.value.close) });
 }
 
-const clusterOf = (store: Store, bus: Bus, leases: Leases): Cluster => ({
+const clusterOf = (store: Store, bus: Bus, leases: Leases) => ({
   store,
   bus,
   leases,

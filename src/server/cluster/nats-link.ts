@@ -5,7 +5,6 @@
  * its socket to a node that hangs.
  */
 import { X509Certificate } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { createConnection, isIP } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect as connectTls, createSecureContext } from "node:tls";
@@ -28,7 +27,7 @@ import { accept, errorMessage, type Outcome, refuse } from "../../nara/base/outc
 import type { Cancel, Log } from "../../nara/base/ports.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { createWarn } from "../base/context.ts";
-import { errorReason } from "../base/file-system.ts";
+import { readTextFile } from "../base/file-system.ts";
 import { hostOfUrl } from "../base/network-address.ts";
 
 export interface NatsLinkOptions {
@@ -324,14 +323,10 @@ function loadFile<Parsed>(
   expected: string,
   parse: (text: string) => Parsed,
 ): Parsed {
-  let text: string;
+  const text = readTextFile(path);
+  if (!text.ok) throw new CredentialsError(`the file of ${option} ${text.refusal}`);
   try {
-    text = readFileSync(path, "utf8");
-  } catch (error) {
-    throw new CredentialsError(`the file of ${option} cannot be read (${errorReason(error)})`);
-  }
-  try {
-    return parse(text);
+    return parse(text.value);
   } catch {
     throw new CredentialsError(`the file of ${option} does not contain ${expected}`);
   }

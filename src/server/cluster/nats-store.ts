@@ -16,10 +16,10 @@ import type { Log } from "../../nara/base/ports.ts";
 import { createWarn, type Warn } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { readUsableFormat } from "../store/format.ts";
-import { createKeyQueues } from "../store/key-queues.ts";
 import {
   bookkeepingBytes,
   tables as catalogue,
+  createKeyQueues,
   maxKeyBytes,
   type Store,
   type Table,
@@ -56,12 +56,7 @@ const operationsAtOnce = 32;
 /** Between two counts of a table, a server may use this share of its free slots, up to a maximum. */
 const uncountedWrites = { share: 1 / 16, max: 100 };
 
-export interface NatsStore extends Store {
-  /** Waits until all tables exist. Returns the limit or permission of the account that prevents this, if any. */
-  prepare(): Promise<string | undefined>;
-}
-
-export function createNatsStore(link: NatsLink, log: Log): NatsStore {
+export function createNatsStore(link: NatsLink, log: Log) {
   const warn = createWarn(log, () => performance.now());
   const tables = new Map<string, NatsTable>();
   let isClosed = false;
@@ -74,6 +69,7 @@ export function createNatsStore(link: NatsLink, log: Log): NatsStore {
   };
   return {
     table,
+    /** Waits until all tables exist. Returns the limit or permission of the account that prevents this, if any. */
     async prepare() {
       const nats = link.connection();
       const error =

@@ -3,28 +3,20 @@
  * the keys of the table `blocks`, which all servers of a cluster share, and the lines of this server's file.
  */
 
-import { readFileSync, unwatchFile, watchFile } from "node:fs";
+import { unwatchFile, watchFile } from "node:fs";
 import pLimit from "p-limit";
 import * as v from "valibot";
 import { createListeners } from "../../nara/base/listeners.ts";
-import type { Cancel, Log } from "../../nara/base/ports.ts";
+import type { Log } from "../../nara/base/ports.ts";
 import { keySchema } from "../../nara/base/schemas.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { blockedReason } from "../../shared/server-contract.ts";
-import { errorCode, errorReason } from "../base/file-system.ts";
+import { readTextFile } from "../base/file-system.ts";
 import { type IpRange, ipRangesOf, isInRanges, readIpRange } from "../base/network-address.ts";
 import type { Bus } from "../cluster/bus.ts";
 import { type Store, tables } from "../store/store.ts";
 
-export interface Blocklist {
-  /** @param namesOrKeys keys in base64 */
-  hasNara(...namesOrKeys: readonly string[]): boolean;
-  hasAddress(address: string): boolean;
-  /** What blocked users are told. */
-  readonly reason: string;
-  onChange(listener: () => void): Cancel;
-  stop(): void;
-}
+export type Blocklist = Awaited<ReturnType<typeof openBlocklist>>;
 
 /** An empty message on this subject makes all servers reload the table. */
 export const blocksChangedSubject = "blocks changed";
@@ -52,7 +44,7 @@ export function classifyBlock(text: string): "address" | "key" | "name" | undefi
 export async function openBlocklist(
   { store, bus, log }: { readonly store: Store; readonly bus: Bus; readonly log: Log },
   options: { readonly blocklist: string | undefined; readonly contact: string | undefined },
-): Promise<Blocklist> {
+) {
   const changes = createListeners<void>();
   const warn = (text: string): void => log({ level: "warn", service: "blocklist", text });
   const lists: Record<"table" | "file", readonly string[]> = { table: [], file: [] };
@@ -89,8 +81,11 @@ export async function openBlocklist(
   if (file !== undefined) watchFile(file, { interval: 1000 }, loadFile);
 
   return {
-    hasNara: (...namesOrKeys) => namesOrKeys.some((nameOrKey) => naras.has(nameOrKey)),
-    hasAddress: (address) => isInRanges(address, ranges),
+    /** @param namesOrKeys keys in base64 */
+    hasNara: (...namesOrKeys: readonly string[]) =>
+      namesOrKeys.some((nameOrKey) => naras.has(nameOrKey)),
+    hasAddress: (address: string) => isInRanges(address, ranges),
+    /** What blocked users are told. */
     reason: blockedReason(options.contact),
     onChange: changes.add,
     stop() {
@@ -106,18 +101,12 @@ export function readBlocklistFile(
   file: string,
   warn: (text: string) => void,
 ): string[] | undefined {
-  try {
-    return readFileSync(file, "utf8")
-      .split("\n")
-      .flatMap((line, index) => {
-        const entry = line.replace(/#.*/, "").trim();
-        if (classifyBlock(entry) !== undefined) return entry;
-        if (entry !== "") warn(`${file}, line ${index + 1}: no name, key, address or CIDR`);
-        return [];
-      });
-  } catch (error) {
-    if (errorCode(error) === "ENOENT") return [];
-    warn(`${file} cannot be read (${errorReason(error)}), so the last list stays`);
-    return undefined;
-  }
+  const text = readTextFile(file, "");
+  if (!text.ok) return void warn(`${file} ${text.refusal}, so the last list stays`);
+  return text.value.split("\n").flatMap((line, index) => {
+    const entry = line.replace(/#.*/, "").trim();
+    if (classifyBlock(entry) !== undefined) return entry;
+    if (entry !== "") warn(`${file}, line ${index + 1}: no name, key, address or CIDR`);
+    return [];
+  });
 }

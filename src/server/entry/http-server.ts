@@ -8,7 +8,6 @@
  * 4. It waits for its source's turn, so that a flood does not delay others.
  */
 import { constants, createPrivateKey, X509Certificate } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { createServer as createHttpsServer } from "node:https";
 import type { AddressInfo, Server as NetServer, Socket } from "node:net";
@@ -17,7 +16,7 @@ import { isDeepStrictEqual } from "node:util";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
-import { errorReason } from "../base/file-system.ts";
+import { errorReason, readTextFile } from "../base/file-system.ts";
 import { limits } from "../base/limits.ts";
 import type { RequestRefusal } from "./request-rules.ts";
 import { type MemoryHold, overLimit, type Source, type Sources } from "./sources.ts";
@@ -287,14 +286,10 @@ function readPem<Parsed>(
   what: string,
   parse: (text: string) => Parsed,
 ): Outcome<{ readonly text: string; readonly parsed: Parsed }> {
-  let text: string;
+  const text = readTextFile(file);
+  if (!text.ok) return refuse(`${what} file ${file} ${text.refusal}`);
   try {
-    text = readFileSync(file, "utf8");
-  } catch (error) {
-    return refuse(`${what} file ${file} cannot be read (${errorReason(error)})`);
-  }
-  try {
-    return accept({ text, parsed: parse(text) });
+    return accept({ text: text.value, parsed: parse(text.value) });
   } catch {
     return refuse(`${file} contains no readable ${what} in PEM format`);
   }

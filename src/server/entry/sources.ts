@@ -4,14 +4,14 @@
  * the source may go on. Its caller then refuses with the reason, which is also logged and counted.
  */
 import { createHmac, randomBytes } from "node:crypto";
-import { readFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { LRUCache } from "lru-cache";
 import pLimit from "p-limit";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
-import type { ServerContext } from "../base/context.ts";
+import { type ServerContext, waitUntil } from "../base/context.ts";
+import { readTextFile } from "../base/file-system.ts";
 import { limits } from "../base/limits.ts";
 import {
   type IpRange,
@@ -20,7 +20,6 @@ import {
   networkOf,
   plainAddress,
 } from "../base/network-address.ts";
-import { waitUntil } from "../base/wait-until.ts";
 import { createDailyQuota, type DailyQuota } from "../store/capacity.ts";
 import type { Blocklist } from "./blocklist.ts";
 
@@ -378,11 +377,7 @@ function clientBehind(proxy: string, forwardedFor: string, trusted: readonly IpR
 /** Node's diagnostic report contains this number, too, but takes 80 ms. */
 function readOpenFilesLimit(): number {
   const usualOnMacOs = 10_240;
-  try {
-    const [, soft] =
-      /^Max open files\s+(\d+)/m.exec(readFileSync("/proc/self/limits", "utf8")) ?? [];
-    return Number(soft ?? usualOnMacOs);
-  } catch {
-    return usualOnMacOs;
-  }
+  const text = readTextFile("/proc/self/limits");
+  const soft = text.ok ? /^Max open files\s+(\d+)/m.exec(text.value)?.[1] : undefined;
+  return Number(soft ?? usualOnMacOs);
 }

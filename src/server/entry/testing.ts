@@ -1,7 +1,11 @@
-/** For tests of code that needs a source. */
+/** Fixtures for tests: a source, a blocklist and a certificate. */
 
+import { generateKeyPairSync, sign } from "node:crypto";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { limits } from "../base/limits.ts";
 import type { Blocklist } from "./blocklist.ts";
+import type { CertificateFiles } from "./http-server.ts";
 import { createSource, type SourceLimits } from "./sources.ts";
 
 /** A source whose time only passes when the test sets it. */
@@ -27,3 +31,49 @@ export const emptyBlocklist: Blocklist = {
   onChange: () => () => {},
   stop: () => {},
 };
+
+/**
+ * Writes a new certificate for 127.0.0.1, signed with its own key, and the key. It encodes X.509 (RFC 5280 §4.1)
+ * itself, because Node can only read certificates.
+ */
+export function writeTestCertificate(folder: string): CertificateFiles {
+  const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+  // The object identifier of ecdsa-with-SHA256.
+  const algorithm = sequence(element(0x06, Buffer.from("2a8648ce3d040302", "hex")));
+  const noName = sequence();
+  const validity = sequence(
+    ...["000101000000Z", "491231235959Z"].map((time) => element(0x17, Buffer.from(time))),
+  );
+  const addresses = sequence(element(0x87, Buffer.from([127, 0, 0, 1])));
+  const subjectAltName = element(0x06, Buffer.from([0x55, 0x1d, 0x11]));
+  const content = sequence(
+    element(0xa0, integer(2)),
+    integer(1),
+    algorithm,
+    noName,
+    validity,
+    noName,
+    publicKey.export({ type: "spki", format: "der" }),
+    element(0xa3, sequence(sequence(subjectAltName, element(0x04, addresses)))),
+  );
+  const signature = element(0x03, Buffer.from([0]), sign("sha256", content, privateKey));
+  const certificate = sequence(content, algorithm, signature).toString("base64");
+  const files = { certFile: join(folder, "cert.pem"), keyFile: join(folder, "key.pem") };
+  writeFileSync(
+    files.certFile,
+    `-----BEGIN CERTIFICATE-----\n${certificate}\n-----END CERTIFICATE-----\n`,
+  );
+  writeFileSync(files.keyFile, privateKey.export({ type: "pkcs8", format: "pem" }));
+  return files;
+}
+
+/** One value in DER (X.690 §8.1), up to 64 KB long. */
+function element(tag: number, ...deps: readonly Buffer[]): Buffer {
+  const content = Buffer.concat(deps);
+  const { length } = content;
+  const longLength = length < 0x100 ? [0x81, length] : [0x82, length >> 8, length & 0xff];
+  const head = [tag, ...(length < 0x80 ? [length] : longLength)];
+  return Buffer.concat([Buffer.from(head), content]);
+}
+const sequence = (...deps: readonly Buffer[]): Buffer => element(0x30, ...deps);
+const integer = (value: number): Buffer => element(0x02, Buffer.from([value]));

@@ -9,10 +9,11 @@
  * They keep its devices from uploading it again, and other keys from taking its name. The value of a
  * tombstone is the time of the erasure, in Unix milliseconds.
  */
+
 import pLimit from "p-limit";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import type { Cancel, Clock, ErasedNaras, Log } from "../../nara/base/ports.ts";
+import type { Cancel, Clock, Log } from "../../nara/base/ports.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { limits } from "../base/limits.ts";
@@ -20,11 +21,7 @@ import type { Bus } from "../cluster/bus.ts";
 import { type Store, tables, type WriteResult } from "../store/store.ts";
 import { type NaraSet, purge, withWriteFilter } from "./purge.ts";
 
-export interface Erasures extends NaraSet, ErasedNaras {
-  /** The store for all other parts of the server. Nothing about an erased nara can be written to it. */
-  readonly store: Store;
-  stop(): void;
-}
+export type Erasures = Awaited<ReturnType<typeof openErasures>>;
 
 export interface ErasuresDeps {
   readonly store: Store;
@@ -34,7 +31,7 @@ export interface ErasuresDeps {
 }
 
 /** Resolves when the tombstones are loaded. The first purge continues in the background. */
-export async function openErasures({ store, bus, clock, log }: ErasuresDeps): Promise<Erasures> {
+export async function openErasures({ store, bus, clock, log }: ErasuresDeps) {
   const tombstones = new Set<string>();
   const erased = narasWith(tombstones);
   const changes = createListeners<void>();
@@ -81,9 +78,10 @@ export async function openErasures({ store, bus, clock, log }: ErasuresDeps): Pr
 
   return {
     ...erased,
-    has: (name, publicKey) =>
+    has: (name: string, publicKey?: string) =>
       erased.hasName(name) || (publicKey !== undefined && erased.hasKey(publicKey)),
     onChange: changes.add,
+    /** The store for all other parts of the server. Nothing about an erased nara can be written to it. */
     store: withWriteFilter(store, () => (tombstones.size > 0 ? erased : undefined)),
     stop() {
       stopping.abort();

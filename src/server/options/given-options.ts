@@ -2,11 +2,10 @@
  * Collects the options that the operator gave, as text: from the command line, the environment and
  * a configuration file.
  */
-import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
-import { errorReason } from "../base/file-system.ts";
+import { readTextFile } from "../base/file-system.ts";
 import { type OptionName, type OptionRow, optionRows, optionTable } from "./option-table.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -123,18 +122,14 @@ function readArguments(args: readonly string[]): Outcome<GivenOptions> {
 
 /** Reads a JSON object. Its keys are the names of options. */
 function readConfigFile(file: string): Outcome<GivenOptions> {
-  let source = "";
+  const source = readTextFile(file);
+  if (!source.ok) return refuse(`configuration file ${file} ${source.refusal}`);
   let content: unknown;
   try {
-    // Some editors begin a file with a byte order mark.
-    source = readFileSync(file, "utf8").replace(/^\u{feff}/u, "");
-    content = JSON.parse(source);
+    content = JSON.parse(source.value);
   } catch (error) {
-    const why = errorReason(error);
     return refuse(
-      why === undefined
-        ? `configuration file ${file} is not valid JSON${lineOfError(error, source)}`
-        : `configuration file ${file} cannot be read (${why})`,
+      `configuration file ${file} is not valid JSON${lineOfError(error, source.value)}`,
     );
   }
   if (typeof content !== "object" || content === null || Array.isArray(content)) {

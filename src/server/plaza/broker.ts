@@ -6,12 +6,12 @@
  * which the server does its other work. Each slice costs a write to each socket. So after a slice that has
  * delivered everything, the next messages wait a moment and are written together.
  */
+
 import mqttPacket from "mqtt-packet";
 import { after, createSystemClock } from "../../adapters/clock.ts";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
-import { refuse } from "../../nara/base/outcome.ts";
-import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import { type Cancel, type Clock, noMesh } from "../../nara/base/ports.ts";
 import { createIdentity } from "../../nara/identity/identity.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { bindSoul } from "../../nara/identity/soul.ts";
@@ -167,13 +167,7 @@ function declaredTopics(): readonly (readonly string[])[] {
           throw new Error("this nara is never started");
         },
       },
-      mesh: {
-        send: async () => refuse({ type: "unreachable", why: "this nara is never started" }),
-        serve: () => () => {},
-        address: () => "",
-        trouble: () => "",
-        onChange: () => () => {},
-      },
+      mesh: noMesh,
     },
   });
   const ownTopic = openingTopic(nara.runtime.me.publicKey);

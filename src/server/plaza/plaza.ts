@@ -10,7 +10,7 @@ import { createServer, type Server } from "node:net";
 import { LRUCache } from "lru-cache";
 import { leftReason } from "../../adapters/plaza/mqtt-plaza.ts";
 import { keptChauTopic } from "../../adapters/server-connection.ts";
-import type { Plaza, PlazaAttempt, PlazaLink, PlazaQos } from "../../nara/base/ports.ts";
+import type { PlazaAttempt, PlazaLink, PlazaQos } from "../../nara/base/ports.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { chauTopic } from "../../nara/events/presence.ts";
@@ -22,13 +22,8 @@ import { overLimit, type Sources } from "../entry/sources.ts";
 import type { NaraSet } from "../erasure/purge.ts";
 import type { Store } from "../store/store.ts";
 import { createBroker } from "./broker.ts";
-import { startClientSession } from "./client-session.ts";
-import {
-  createKeptChaus,
-  type KeptChaus,
-  maxIntroductionBytes,
-  returnToPlazaMs,
-} from "./kept-chaus.ts";
+import { type SessionHost, startClientSession } from "./client-session.ts";
+import { createKeptChaus, maxIntroductionBytes, returnToPlazaMs } from "./kept-chaus.ts";
 import { sendersOf, stopsGoNaras } from "./message-filter.ts";
 import type { Uplink } from "./uplink.ts";
 
@@ -41,19 +36,7 @@ export const labelOf = (village: VillageId): string =>
 export const limitsOf = (village: VillageId) =>
   typeof village === "number" ? limits.village : limits.website;
 
-export interface ServerPlaza extends Plaza {
-  /** @param recentMessagesOn what this client gets when it subscribes with exactly this filter */
-  admit(connection: Connection, recentMessagesOn?: (filter: string) => readonly string[]): void;
-  readonly chaus: KeptChaus;
-  /** The names that the connected clients have given. They are not proven. */
-  clientNames(): readonly string[];
-  /** Why the plaza is lost; "" if it is not. */
-  trouble(): string;
-  /** Delivers all that waits, also kept chaus. The server is about to stop. */
-  flush(): Promise<void>;
-  /** The same, and disconnects everybody. */
-  stop(): Promise<void>;
-}
+export type ServerPlaza = ReturnType<typeof createPlaza>;
 
 export interface PlazaDeps extends ServerContext {
   readonly store: Store;
@@ -71,7 +54,7 @@ interface PlazaClient {
 
 const goingAwayText = "the plaza's server is going away";
 
-export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink): ServerPlaza {
+export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink) {
   const { clock, log, warn, metrics, blocklist } = deps;
   const [settings, place] = [limitsOf(village), labelOf(village)];
   const isOfWebsite = typeof village === "string";
@@ -124,7 +107,10 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
     return bucket.take(1);
   };
 
-  const admit: ServerPlaza["admit"] = (connection, recentMessagesOn = () => []) => {
+  const admit = (
+    connection: Connection,
+    recentMessagesOn: SessionHost["recentMessagesOn"] = () => [],
+  ): void => {
     const { source } = connection;
     if (clients.size >= settings.clients) {
       warn("plaza", `${place} is full, with ${settings.clients} clients`);
@@ -225,9 +211,13 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
     connect,
     admit,
     chaus,
+    /** The names that the connected clients have given. They are not proven. */
     clientNames: () => [...clients.values()].map(({ name }) => name),
+    /** Why the plaza is lost; "" if it is not. */
     trouble,
+    /** Delivers all that waits, also kept chaus. The server is about to stop. */
     flush,
+    /** The same, and disconnects everybody. */
     async stop() {
       await flush();
       isStopped = true;

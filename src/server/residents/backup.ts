@@ -24,7 +24,6 @@ import {
 import { provenOnlineMs } from "../../nara/life/fold.ts";
 import { afterDowntime } from "../../nara/life/past.ts";
 import type { Nara } from "../../nara/nara.ts";
-import type { MemoryOwner } from "../../nara/sync/dump.ts";
 import {
   type Acquaintance,
   acquaintanceType,
@@ -36,7 +35,7 @@ import { firstVillage } from "../../tunnel/handshake.ts";
 import { dayMs } from "../base/limits.ts";
 import { type Store, type Table, tables } from "../store/store.ts";
 
-export type SavedResident = MemoryOwner & Pick<Nara, "name" | "runtime">;
+type SavedResident = Pick<Nara, "name" | "runtime" | "memories" | "remember">;
 
 export interface BackupDeps {
   /** Then residents that were online just now go on at this server, and have not restarted. */
@@ -250,7 +249,7 @@ export function createChunkedList<Item>(deps: ChunkedListDeps<Item>) {
     const start = `${prefix}/${period}/`;
     const surplus = new Set((await table.list(start)).filter((key) => !unread.has(key)));
     let part = 0;
-    for (const text of inParts(
+    for (const text of joinIntoChunks(
       items.toSorted((a, b) => timeOf(a) - timeOf(b)),
       encode,
     )) {
@@ -315,7 +314,10 @@ function periodsAt(nowMs: number): (atMs: number) => string {
   };
 }
 
-function* inParts<Item>(items: readonly Item[], encode: (item: Item) => string): Generator<string> {
+function* joinIntoChunks<Item>(
+  items: readonly Item[],
+  encode: (item: Item) => string,
+): Generator<string> {
   let [text, bytes] = ["", 0];
   for (const item of items) {
     const line = `${encode(item)}\n`;

@@ -23,14 +23,6 @@ export type AskedResident = Pick<Nara, "name" | "neighbour" | "neighbours" | "ru
 
 export type EmbeddedNaras = ReturnType<typeof createEmbeddedNaras>;
 
-export interface VillageLooks {
-  /** Asks this resident from now on. */
-  add(resident: AskedResident): void;
-  /** Stores the looks of all neighbours that have changed. */
-  write(): Promise<void>;
-  stop(): void;
-}
-
 export interface EmbeddedNarasDeps {
   readonly store: Store;
   readonly bus: Bus;
@@ -63,13 +55,16 @@ export function createEmbeddedNaras({ store, bus, homes }: EmbeddedNarasDeps) {
   };
 
   /** Answers for a village whose residents run here. */
-  const answerFor = (village: number): VillageLooks => {
-    const residents = new Map<AskedResident, LastActions>();
+  const answerFor = (village: number) => {
+    const residents = new Map<AskedResident, LastActionOf>();
     const subscription = bus.subscribe(subjectOf(village), async (name) =>
       encodeJson(askResidents(residents, fromUtf8(name)) ?? null),
     );
     return {
-      add: (resident) => void residents.set(resident, followLastActions(resident.runtime.ledger)),
+      /** Asks this resident from now on. */
+      add: (resident: AskedResident) =>
+        void residents.set(resident, followLastActions(resident.runtime.ledger)),
+      /** Stores the looks of all neighbours that have changed. */
       async write() {
         const neighbours = [...residents.keys()].flatMap((resident) => resident.neighbours());
         for (const name of new Set(neighbours.map(({ name }) => name))) {
@@ -115,22 +110,22 @@ function toEmbedded(known: KnownNara | undefined): EmbeddedNara | undefined {
 
 /** The resident that has seen the nara last answers. */
 function askResidents(
-  residents: ReadonlyMap<AskedResident, LastActions>,
+  residents: ReadonlyMap<AskedResident, LastActionOf>,
   name: string,
 ): KnownNara | undefined {
   const [latest, ...others] = [...residents]
-    .flatMap(([resident, lastActions]) => {
+    .flatMap(([resident, lastActionOf]) => {
       const neighbour = resident.neighbour(name);
-      return neighbour?.life.online ? [{ resident, neighbour, lastActions }] : [];
+      return neighbour?.life.online ? [{ resident, neighbour, lastActionOf }] : [];
     })
     .sort((one, other) => lastSeenS(other.neighbour) - lastSeenS(one.neighbour))
-    .map(({ resident, neighbour, lastActions }) =>
-      describeNeighbour(resident, neighbour, lastActions),
+    .map(({ resident, neighbour, lastActionOf }) =>
+      describeNeighbour(resident, neighbour, lastActionOf),
     );
   if (latest !== undefined) return others.reduce(withEarlierLooks, latest);
   // Nobody else has met a resident that lives alone.
-  for (const [resident, lastActions] of residents) {
-    if (resident.name === name) return describeResident(resident, lastActions);
+  for (const [resident, lastActionOf] of residents) {
+    if (resident.name === name) return describeResident(resident, lastActionOf);
   }
   return undefined;
 }
@@ -167,21 +162,21 @@ const lastSeenS = ({ life }: Neighbour): number => life.lastSeenS;
 const describeNeighbour = (
   { runtime: { keyring } }: AskedResident,
   neighbour: Neighbour,
-  lastActions: LastActions,
+  lastActionOf: LastActionOf,
 ): KnownNara => ({
   ...looksOf({ ...neighbour.status, name: neighbour.name }),
   isKeyProven:
     keyring.isProven(neighbour.name) &&
     keyring.keyOf(neighbour.name) === neighbour.status.publicKey,
   isOnline: isOnline(neighbour),
-  lastAction: lastActions.of(neighbour.name),
+  lastAction: lastActionOf(neighbour.name),
 });
 
-const describeResident = (resident: AskedResident, lastActions: LastActions): KnownNara => ({
+const describeResident = (resident: AskedResident, lastActionOf: LastActionOf): KnownNara => ({
   ...looksOf(resident.me()),
   isKeyProven: true,
   isOnline: true,
-  lastAction: lastActions.of(resident.name),
+  lastAction: lastActionOf(resident.name),
 });
 
 type EmbeddedLooks = Omit<EmbeddedNara, "isOnline" | "lastAction">;
@@ -192,13 +187,11 @@ const looksOf = (nara: EmbeddedLooks): EmbeddedLooks => {
   return { name, id, publicKey, aura, personality, flair, trend, trendEmoji, buzz };
 };
 
-interface LastActions {
-  /** Null if the ledger contains none, or has forgotten the last one. */
-  of(name: string): LastAction | null;
-}
+/** Null if the ledger contains none, or has forgotten the last one. */
+type LastActionOf = (name: string) => LastAction | null;
 
 /** Remembers who did what last, because a search takes up to 20 ms in a large ledger. */
-function followLastActions(ledger: Ledger): LastActions {
+function followLastActions(ledger: Ledger): LastActionOf {
   const latest = new Map<string, SyncEvent>();
   const add = (event: SyncEvent): void => {
     if (actionIn(event) === null) return;
@@ -210,11 +203,9 @@ function followLastActions(ledger: Ledger): LastActions {
   ledger.onForget(({ event }) => {
     if (latest.get(event.emitter) === event) latest.delete(event.emitter);
   });
-  return {
-    of: (name) => {
-      const event = latest.get(name);
-      return event === undefined ? null : actionIn(event);
-    },
+  return (name) => {
+    const event = latest.get(name);
+    return event === undefined ? null : actionIn(event);
   };
 }
 

@@ -76,7 +76,7 @@ test("a resident gets the memories of a file, and invalid lines are logged", asy
   const memories = memoriesOf({ memories: fileWith(`${textOf([tease(0)])}nonsense\n`) });
   const alice = resident();
   const remembered = alice.waitForEvents(1);
-  memories.bringBack("alice", alice);
+  memories.restore("alice", alice);
   await remembered;
   await waitForLogLines(2);
   expect(alice.memories()).toEqual([tease(0)]);
@@ -88,7 +88,7 @@ test("a resident gets the memories of a file, and invalid lines are logged", asy
 
 test("a warning says that checkpoints of unknown naras were refused", async () => {
   const memories = memoriesOf({ memories: fileWith(textOf([tease(0)])) });
-  await memories.bringBack("alice", {
+  await memories.restore("alice", {
     remember: async () => ({ added: 0, dropped: new Map([["unknown_subject", 1]]) }),
   });
   expect(logLines[1]).toMatch(/^warn alice: some checkpoints in .* need their old souls/);
@@ -114,8 +114,8 @@ test("a file is not overwritten before all residents have their memories", async
   ]);
 
   const [alice, bob] = [resident(tease(1)), resident()];
-  memories.bringBack("alice", alice);
-  memories.bringBack("bob", bob);
+  memories.restore("alice", alice);
+  memories.restore("bob", bob);
   await waitForLogLines(3);
   await memories.write([alice, bob]);
   expect(readFileSync(file, "utf8")).toBe(textOf([tease(1), tease(0)]));

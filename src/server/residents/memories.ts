@@ -1,4 +1,7 @@
-/** Reads the residents' memories from a file at the start, and writes them to a file. */
+/**
+ * Imports (`--memories`) and exports (`--dump`) the events of the first village's residents, in the format of the
+ * reference's backup tool. The server's own stored format is backup.ts.
+ */
 
 import { createReadStream, existsSync } from "node:fs";
 import { access, constants } from "node:fs/promises";
@@ -8,7 +11,7 @@ import pLimit from "p-limit";
 import { drops as dropTexts } from "../../locales/en/under-the-hood.ts";
 import { maxFrameBytes } from "../../nara/base/limits.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
-import type { Log } from "../../nara/base/ports.ts";
+import type { Log, LogLevel } from "../../nara/base/ports.ts";
 import { decodeSyncEvent, isSigned, type SyncEvent } from "../../nara/events/sync-event.ts";
 import {
   dumpLines,
@@ -21,71 +24,22 @@ import { errorReason, replaceFile } from "../base/file-system.ts";
 import type { Options } from "../options/options.ts";
 
 export interface MemoriesDeps {
-  readonly options: Pick<Options, "memories" | "dump">;
+  readonly options: Pick<Options, "memories" | "dump"> & Partial<Pick<Options, "soulsFile">>;
   readonly log: Log;
   /** How many residents will read the file. */
   readonly expected: number;
-  /** The file with the souls of the residents; undefined if there is none. */
-  readonly soulsFile?: string | undefined;
 }
 
-export interface Memories {
-  /** Refuses if the options name a memories file that cannot be read, or a dump that cannot be written. */
-  checkFiles(): Promise<Outcome<void>>;
-  /** Gives a resident the memories in the file. Logs the result. Never rejects. */
-  bringBack(name: string, resident: Pick<MemoryOwner, "remember">): Promise<void>;
-  /**
-   * Writes the residents' memories if the options name a file. Logs the result. Never rejects. Does
-   * nothing while residents are still reading their memories, because it would replace a complete
-   * file by an incomplete one.
-   */
-  write(residents: readonly Pick<MemoryOwner, "memories">[]): Promise<void>;
-}
-
-export function createMemories({ options, log, expected, soulsFile }: MemoriesDeps): Memories {
-  const { memories: source, dump: target } = options;
+export function createMemories({ options, log, expected }: MemoriesDeps) {
+  const { memories: source, dump: target, soulsFile } = options;
   let notRestored = source === undefined ? 0 : expected;
   const writeMutex = pLimit(1);
-
-  const logFor = (level: "info" | "warn" | "error", service: string, text: string): void =>
+  const logFor = (level: LogLevel, service: string, text: string): void =>
     log({ level, service, text });
 
-  const bringFileBack = async (
-    file: string,
-    name: string,
-    resident: Pick<MemoryOwner, "remember">,
-  ): Promise<void> => {
-    const open = (): AsyncIterable<string> => createReadStream(file, { encoding: "utf8" });
-    try {
-      const report = await restoreMemories(open, resident.remember);
-      logFor("info", name, summary(report));
-      if (report.firstBad.length > 0) logFor("warn", name, badLinesText(file, report));
-      if (hasRefusedCheckpoints(report)) logFor("warn", name, refusedCheckpointsText(file));
-      notRestored -= 1;
-    } catch (error) {
-      logFor(
-        "error",
-        name,
-        `memories file ${file} could not be read to its end${reasonInBrackets(error)}`,
-      );
-    }
-  };
-
-  const writeTo = async (
-    file: string,
-    residents: readonly Pick<MemoryOwner, "memories">[],
-  ): Promise<void> => {
-    if (notRestored > 0) {
-      logFor("warn", "server", `not all memories are back: nothing is written to ${file}`);
-      return;
-    }
-    const written = await writeDump(file, residents);
-    if (written.ok) logFor("info", "server", `${written.value} events are written to ${file}`);
-    else logFor("error", "server", written.refusal);
-  };
-
   return {
-    async checkFiles() {
+    /** Refuses if the options name a memories file that cannot be read, or a dump that cannot be written. */
+    async checkFiles(): Promise<Outcome<void>> {
       try {
         if (source !== undefined) await access(source, constants.R_OK);
       } catch (error) {
@@ -93,14 +47,44 @@ export function createMemories({ options, log, expected, soulsFile }: MemoriesDe
       }
       return target === undefined ? accept(undefined) : checkDumpFile(target, soulsFile);
     },
-    async bringBack(name, resident) {
-      if (source !== undefined) await bringFileBack(source, name, resident);
+
+    /** Gives a resident the memories in the file. Logs the result. Never rejects. */
+    async restore(name: string, { remember }: Pick<MemoryOwner, "remember">): Promise<void> {
+      if (source === undefined) return;
+      try {
+        const report = await restoreMemories(() => createReadStream(source, "utf8"), remember);
+        logFor("info", name, summary(report));
+        for (const text of warningsAbout(source, report)) logFor("warn", name, text);
+        notRestored -= 1;
+      } catch (error) {
+        const text = `memories file ${source} could not be read to its end${reasonInBrackets(error)}`;
+        logFor("error", name, text);
+      }
     },
-    async write(residents) {
-      if (target !== undefined) await writeMutex(() => writeTo(target, residents));
-    },
+
+    /**
+     * Writes the residents' memories if the options name a file. Logs the result. Never rejects. Does
+     * nothing while residents are still reading their memories, because it would replace a complete
+     * file by an incomplete one.
+     */
+    write: (residents: readonly Pick<MemoryOwner, "memories">[]): Promise<void> =>
+      writeMutex(async () => {
+        if (target === undefined) return;
+        if (notRestored > 0) {
+          const text = `not all memories are back: nothing is written to ${target}`;
+          return logFor("warn", "server", text);
+        }
+        const events = mergeEvents(residents.flatMap((resident) => resident.memories()));
+        await replaceFile(target, dumpLines(events)).then(
+          () => logFor("info", "server", `${events.length} events are written to ${target}`),
+          (error) => logFor("error", "server", notWritableText(target, error)),
+        );
+      }),
   };
 }
+
+const notWritableText = (file: string, error: unknown): string =>
+  `memories cannot be written to ${file}${reasonInBrackets(error)}`;
 
 /** The dump is written when the server stops. Then it would be too late to choose another file. */
 async function checkDumpFile(file: string, soulsFile: string | undefined): Promise<Outcome<void>> {
@@ -111,7 +95,7 @@ async function checkDumpFile(file: string, soulsFile: string | undefined): Promi
     if (!existsSync(file) || (await isDump(file))) return accept(undefined);
     return refuse(`${file} exists and contains no events: choose another file with --dump`);
   } catch (error) {
-    return refuse(`memories cannot be written to ${file}${reasonInBrackets(error)}`);
+    return refuse(notWritableText(file, error));
   }
 }
 
@@ -122,25 +106,7 @@ async function isDump(file: string): Promise<boolean> {
   return firstLine === "" || decodeSyncEvent(firstLine).ok;
 }
 
-/**
- * Writes all events of the residents, each event once. If one copy of an event is signed, that copy
- * is written. The file appears only when it is complete.
- *
- * @returns how many events were written.
- */
-async function writeDump(
-  file: string,
-  residents: readonly Pick<MemoryOwner, "memories">[],
-): Promise<Outcome<number>> {
-  const events = mergeEvents(residents.flatMap((resident) => resident.memories()));
-  try {
-    await replaceFile(file, dumpLines(events));
-    return accept(events.length);
-  } catch (error) {
-    return refuse(`memories cannot be written to ${file}${reasonInBrackets(error)}`);
-  }
-}
-
+/** Returns each event once. A signed copy is preferred. */
 function mergeEvents(events: readonly SyncEvent[]): readonly SyncEvent[] {
   const byId = new Map<string, SyncEvent>();
   for (const event of events) {
@@ -158,17 +124,12 @@ function summary({ events, remembered, refused }: RestoreReport): string {
   return `remembers ${remembered} of ${events} events${known}${not}`;
 }
 
-const hasRefusedCheckpoints = ({ refused }: RestoreReport): boolean =>
-  countUnprovedCheckpoints((reason) => refused[reason]) > 0;
-
-const refusedCheckpointsText = (file: string): string =>
-  `some checkpoints in ${file} were refused, because their naras or voters are unknown here. Residents need their old souls to believe old checkpoints and reports`;
-
-function badLinesText(file: string, { lines, events, firstBad }: RestoreReport): string {
+function* warningsAbout(file: string, { lines, events, firstBad, refused }: RestoreReport) {
   const [first] = firstBad;
-  const why =
-    first === undefined ? "" : `, line ${first.line}: ${dropTexts.meanings[first.reason]}`;
-  return `${file} has lines without an event (${lines - events})${why}`;
+  if (first !== undefined)
+    yield `${file} has lines without an event (${lines - events}), line ${first.line}: ${dropTexts.meanings[first.reason]}`;
+  if (countUnprovedCheckpoints((reason) => refused[reason]) > 0)
+    yield `some checkpoints in ${file} were refused, because their naras or voters are unknown here. Residents need their old souls to believe old checkpoints and reports`;
 }
 
 function reasonInBrackets(error: unknown): string {

@@ -1,9 +1,10 @@
 /** Creates the nara of a resident, and describes the machine on which it runs. */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { availableParallelism, hostname, loadavg, uptime } from "node:os";
 import type { HostFigures, HostInfo } from "../../nara/identity/host.ts";
 import { residentEndpoints } from "../../nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara, type Nara, type NaraParts } from "../../nara/nara.ts";
+import { readTextFile } from "../base/file-system.ts";
 
 /** Creates a nara that lives in a server. It proposes its first checkpoint early, and can be a guide. */
 export const createResidentNara = (
@@ -13,6 +14,7 @@ export const createResidentNara = (
 const mib = 1024 * 1024;
 
 export function createNodeHost(): HostInfo {
+  const model = readTextFile("/proc/device-tree/model");
   return {
     load: () => {
       const [oneMinute = 0] = loadavg();
@@ -21,7 +23,7 @@ export function createNodeHost(): HostInfo {
     figures: createFigures(),
     badges: {
       hostname: hostname(),
-      raspberryPi: readTextIfPresent("/proc/device-tree/model").includes("Raspberry Pi"),
+      raspberryPi: model.ok && model.value.includes("Raspberry Pi"),
       nixOs: existsSync("/etc/NIXOS"),
       kubernetes: process.env.KUBERNETES_SERVICE_HOST !== undefined,
       browser: false,
@@ -63,12 +65,4 @@ function measure(procCpuPercent: number): HostFigures {
     memSysMb: rss / mib,
     procCpuPercent,
   };
-}
-
-function readTextIfPresent(path: string): string {
-  try {
-    return readFileSync(path, "utf8");
-  } catch {
-    return "";
-  }
 }

@@ -1,8 +1,15 @@
-/** The residents of the server's own villages, with all that they do for the server and its visitors. */
+/** Runs the residents of each village, and connects them with their stored state, the mesh and their visitors. */
 import { LRUCache } from "lru-cache";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { accept } from "../../nara/base/outcome.ts";
-import { type Cancel, type Guide, maxGuides, noMesh, type Ports } from "../../nara/base/ports.ts";
+import {
+  type Cancel,
+  type ErasedNaras,
+  type Guide,
+  maxGuides,
+  noMesh,
+  type Ports,
+} from "../../nara/base/ports.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { heyThereTopic } from "../../nara/events/presence.ts";
 import { encodeSyncEvent, newestFirst, withKnownId } from "../../nara/events/sync-event.ts";
@@ -10,13 +17,14 @@ import type { MemoryProfile } from "../../nara/identity/host.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { isQuiet } from "../../nara/identity/manners.ts";
 import type { Ledger } from "../../nara/ledger/ledger-types.ts";
+import type { Nara } from "../../nara/nara.ts";
 import type { Keyring } from "../../nara/trust/keyring.ts";
 import type { WebApi } from "../../nara/web-api/web-api.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { Options } from "../options/options.ts";
-import type { ServerPlaza } from "../plaza/plaza.ts";
+import type { ServerPlaza, VillageId } from "../plaza/plaza.ts";
 import type { Homes, VillageResidents } from "../plaza/villages.ts";
 import type { Relay } from "../relay/relay.ts";
 import type { Store } from "../store/store.ts";
@@ -25,7 +33,12 @@ import type { EmbeddedNaras } from "./embedded-naras.ts";
 import type { GuardedResident } from "./heap-guard.ts";
 import { createMemories } from "./memories.ts";
 import { minuteOfDay } from "./node-host.ts";
-import { type Resident, type Residents, startResidents } from "./residents.ts";
+import {
+  type Residents,
+  startResidents,
+  startWebsiteResidents,
+  websiteMemory,
+} from "./residents.ts";
 import { soulsOfVillage } from "./souls.ts";
 import { createTroupe, createWelcome, startDailyLife } from "./troupe.ts";
 
@@ -38,7 +51,13 @@ export interface OwnResidentsDeps extends ServerContext {
   readonly embeddedNaras: Pick<EmbeddedNaras, "answerFor">;
   /** Undefined: the server has no mesh. */
   readonly relay: Relay | undefined;
-  create(identity: Identity, ports: Ports, memory: MemoryProfile): Resident;
+  readonly erasures: ErasedNaras;
+  createResident(identity: Identity, ports: Ports, memory: MemoryProfile): Nara;
+}
+
+interface Roster {
+  readonly identities: readonly Identity[];
+  readonly keys: readonly Guide[];
 }
 
 /** By then, the residents have joined and said hey_there. */
@@ -55,10 +74,10 @@ export const guideOf = (crypto: ServerContext["crypto"], { name, soul }: Identit
 export async function prepareResidents(deps: OwnResidentsDeps) {
   const { clock, crypto, log, options, relay } = deps;
   const expected = deps.identities.length;
-  const memories = createMemories({ options, log, expected, soulsFile: options.soulsFile });
+  const memories = createMemories({ options, log, expected });
   const usable = await memories.checkFiles();
   if (!usable.ok) return usable;
-  const withKeys = (identities: readonly Identity[]) => ({
+  const withKeys = (identities: readonly Identity[]): Roster => ({
     identities,
     keys: identities.map((identity) => guideOf(crypto, identity)),
   });
@@ -68,7 +87,7 @@ export async function prepareResidents(deps: OwnResidentsDeps) {
     (await relay?.names.claim(guideOf(crypto, resident))) !== "another's";
   const count = Math.min(expected, limits.village.residents);
   /** Every visitor needs them, so they are not read each time. */
-  const lately = new LRUCache<number, Promise<typeof ofFirst>>({
+  const lately = new LRUCache<number, Promise<Roster>>({
     max: limits.server.remembered,
     ttl: limits.plaza.emptyMs,
     ttlAutopurge: true,
@@ -77,49 +96,29 @@ export async function prepareResidents(deps: OwnResidentsDeps) {
   const soulsOf = async (village: number) =>
     village === firstVillage ? ofFirst : lately.memo(village);
 
-  const running = new Map<number, () => readonly GuardedResident[]>();
-  const joinings = createListeners<Resident>();
-  /** Undefined until the first village has run here. They stay after their stop, for the dump. */
-  let inFirst: Residents["joined"] | undefined;
+  const running = new Set<RunningVillage>();
+  /** Undefined until the first village has run here. It stays after its stop, for the dump. */
+  let first: RunningVillage | undefined;
+  const joinsInFirst = createListeners<Nara>();
+  joinsInFirst.add((resident) => void memories.restore(resident.name, resident));
 
-  /** The residents join one after the other. */
-  const start = async (village: number, plaza: ServerPlaza): Promise<VillageResidents> => {
+  const start = async (village: VillageId, plaza: ServerPlaza): Promise<VillageResidents> => {
+    if (typeof village === "string")
+      return startWebsiteResidents({ ...deps, create: factoryOf(deps, websiteMemory) }, plaza);
     const isFirst = village === firstVillage;
-    const { identities, keys } = await soulsOf(village);
-    for (const { name } of keys) void deps.homes.keep(name, village);
-    const mostEvents = isFirst ? Infinity : limits.village.events;
-    const capped = (memory: MemoryProfile): MemoryProfile => ({
-      ...memory,
-      maxEvents: Math.min(memory.maxEvents, mostEvents),
-    });
-    const { joined, ...residents } = runVillage(deps, {
-      village,
-      plaza,
-      identities,
-      keys,
-      memory: capped(options.memoryMode),
-      onJoined(resident) {
-        if (!isFirst) return;
-        joinings.notify(resident);
-        void memories.bringBack(resident.name, resident);
-      },
-    });
-    if (isFirst) inFirst = joined;
-    running.set(village, () =>
-      joined().map(({ runtime, setMemory }) => ({
-        runtime,
-        setMemory: (memory) => setMemory(capped(memory)),
-      })),
-    );
+    const roster = await soulsOf(village);
+    const run = runVillage(deps, village, plaza, roster, isFirst ? joinsInFirst.notify : undefined);
+    if (isFirst) first = run;
+    running.add(run);
     return {
-      joined: residents.allJoined,
-      stop: (isReplaced) => residents.stop(isReplaced).finally(() => running.delete(village)),
+      joined: run.allJoined,
+      stop: (isReplaced) => run.stop(isReplaced).finally(() => running.delete(run)),
     };
   };
 
   const webApiOf = ({ name }: Identity): Promise<WebApi> =>
     new Promise((resolve) => {
-      joinings.add((one) => one.name === name && one.webApi !== undefined && resolve(one.webApi));
+      joinsInFirst.add((nara) => nara.name === name && nara.webApi && resolve(nara.webApi));
     });
 
   return accept({
@@ -127,33 +126,42 @@ export async function prepareResidents(deps: OwnResidentsDeps) {
     guidesOf: async (village: number) => (await soulsOf(village)).keys,
     start,
     /** Those of all villages. */
-    running: () => [...running.values()].flatMap((joined) => joined()),
+    running: () => [...running].flatMap((run) => run.guarded()),
     /** What a Go nara gets when it subscribes to this topic. */
-    recentMessagesOn: (topic: string) => recentHeyTheres(topic, inFirst?.() ?? [], clock.nowNs()),
+    recentMessagesOn: (topic: string) =>
+      recentHeyTheres(topic, first?.joined() ?? [], clock.nowNs()),
     /** Those of the first village. Each resolves when its resident has joined, if the web APIs are on. */
     webApis: () => deps.identities.map(webApiOf),
     /** Writes the memories of the first village into the file of `--dump`, and logs the result. */
-    dump: async () => inFirst && memories.write(inFirst()),
+    dump: async () => first && memories.write(first.joined()),
   });
 }
 
-interface VillageRun {
-  readonly village: number;
-  readonly plaza: ServerPlaza;
-  readonly identities: readonly Identity[];
-  readonly keys: readonly Guide[];
-  readonly memory: MemoryProfile;
-  onJoined(resident: Resident): void;
-}
+const factoryOf =
+  ({ createResident, erasures }: OwnResidentsDeps, memory: MemoryProfile) =>
+  (identity: Identity, ports: Ports): Nara =>
+    createResident(identity, { ...ports, erasures }, memory);
 
-function runVillage(deps: OwnResidentsDeps, run: VillageRun): Residents {
+type RunningVillage = ReturnType<typeof runVillage>;
+
+function runVillage(
+  deps: OwnResidentsDeps,
+  village: number,
+  plaza: ServerPlaza,
+  { identities, keys }: Roster,
+  onJoined?: (resident: Nara) => void,
+) {
   const { clock, crypto, random, options, relay } = deps;
-  const { village, plaza, keys } = run;
+  for (const { name } of keys) void deps.homes.keep(name, village);
+  const capped = (memory: MemoryProfile): MemoryProfile =>
+    village === firstVillage
+      ? memory
+      : { ...memory, maxEvents: Math.min(memory.maxEvents, limits.village.events) };
+  const isInCluster = options.nats.length > 0;
   const hasOwnPlaza = options.plaza.length === 0;
   /** Only a tunnel proves a name. In a cluster, the nara may use the plaza of another server. */
   const usesServer = (name: string): boolean =>
-    (relay?.hasVisitor(name) ?? true) &&
-    (options.nats.length > 0 || plaza.clientNames().includes(name));
+    (relay?.hasVisitor(name) ?? true) && (isInCluster || plaza.clientNames().includes(name));
   const troupe = createTroupe({
     clock,
     random,
@@ -165,7 +173,6 @@ function runVillage(deps: OwnResidentsDeps, run: VillageRun): Residents {
   });
   const welcome = createWelcome(troupe);
   const looks = deps.embeddedNaras.answerFor(village);
-  const isInCluster = options.nats.length > 0;
   const backup = options.backup
     ? openBackup({ ...deps, village, residents: keys, isInCluster })
     : undefined;
@@ -173,10 +180,10 @@ function runVillage(deps: OwnResidentsDeps, run: VillageRun): Residents {
   const residents: Residents = startResidents({
     ...deps,
     plaza,
-    identities: run.identities,
+    identities,
     // A joined plaza is older than the residents, so they must learn from the naras there.
     guides: hasOwnPlaza ? keys.slice(0, maxGuides) : [],
-    create: (identity, ports) => deps.create(identity, ports, run.memory),
+    create: factoryOf(deps, capped(options.memoryMode)),
     prepare: async (resident) => backup?.restore(resident),
     meshOf(identity) {
       const mesh = relay?.connectResident(
@@ -189,7 +196,7 @@ function runVillage(deps: OwnResidentsDeps, run: VillageRun): Residents {
     onJoined(resident) {
       looks.add(resident);
       welcome.add(resident);
-      run.onJoined(resident);
+      onJoined?.(resident);
     },
   });
   const writeState = () => Promise.all([looks.write(), backup?.write(residents.joined())]);
@@ -198,7 +205,12 @@ function runVillage(deps: OwnResidentsDeps, run: VillageRun): Residents {
   if (!options.calmResidents) tasks.push(startDailyLife(troupe, welcome));
   return {
     ...residents,
-    async stop(isReplaced) {
+    guarded: (): GuardedResident[] =>
+      residents.joined().map(({ runtime, setMemory }) => ({
+        runtime,
+        setMemory: (memory) => setMemory(capped(memory)),
+      })),
+    async stop(isReplaced: boolean) {
       for (const timer of timers) clearTimeout(timer);
       for (const stop of tasks) stop();
       if (isReplaced) backup?.abandon();

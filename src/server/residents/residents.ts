@@ -2,15 +2,12 @@
 import { isDeepStrictEqual } from "node:util";
 import {
   type Cancel,
-  type Clock,
-  type Crypto,
   type Guide,
   type Log,
   type MeshTransport,
   noMesh,
   type Plaza,
   type Ports,
-  type Random,
   type Sharing,
 } from "../../nara/base/ports.ts";
 import { type MemoryProfile, memoryProfile, minMemoryEvents } from "../../nara/identity/host.ts";
@@ -18,44 +15,22 @@ import { createIdentity, type Identity, mintIdentity } from "../../nara/identity
 import { villageResidentName } from "../../nara/identity/names.ts";
 import { bindSoul } from "../../nara/identity/soul.ts";
 import type { Ledger } from "../../nara/ledger/ledger.ts";
-import type { MemoryOwner } from "../../nara/sync/dump.ts";
-import type { WebApi } from "../../nara/web-api/web-api.ts";
+import type { Nara } from "../../nara/nara.ts";
 import { limits } from "../base/limits.ts";
 import type { VillageResidents } from "../plaza/villages.ts";
-import type { AskedResident } from "./embedded-naras.ts";
-import type { GuardedResident } from "./heap-guard.ts";
-import type { Entertainer } from "./troupe.ts";
 
-/** What the server needs from a nara. */
-export interface Resident
-  extends MemoryOwner,
-    Omit<AskedResident, "runtime">,
-    Entertainer,
-    Pick<GuardedResident, "setMemory"> {
-  /** Undefined while the web API is off. */
-  readonly webApi?: WebApi | undefined;
-  start(): void;
-  /** Says chau and disconnects. */
-  stop(): Promise<void>;
-  stopWithoutChau(): Promise<void>;
-}
-
-export interface ResidentsDeps {
+export interface ResidentsDeps
+  extends Pick<Ports, "clock" | "random" | "crypto" | "plaza" | "log"> {
   readonly identities: readonly Identity[];
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly crypto: Crypto;
-  readonly plaza: Plaza;
-  readonly log: Log;
   /** Whom the residents believe from the start. */
   readonly guides: readonly Guide[];
-  create(identity: Identity, ports: Ports): Resident;
+  create(identity: Identity, ports: Ports): Nara;
   /** Creates a resident's connection to the mesh. Without this function, residents have none. */
   meshOf?(identity: Identity): MeshTransport;
   /** Called before a resident joins, which waits for the result. */
-  prepare?(resident: Resident): Promise<void>;
+  prepare?(resident: Nara): Promise<void>;
   /** Called when a resident has joined. */
-  onJoined?(resident: Resident): void;
+  onJoined?(resident: Nara): void;
 }
 
 export type Residents = ReturnType<typeof startResidents>;
@@ -68,7 +43,7 @@ const maxJoinMs = 10_000;
 export function startResidents(deps: ResidentsDeps) {
   const { identities, clock, random, crypto, plaza } = deps;
   const staggerMs = Math.min(residentStaggerMs, maxJoinMs / Math.max(1, identities.length));
-  const joined: Resident[] = [];
+  const joined: Nara[] = [];
   const sharing = createResidentSharing(() => joined.map(({ runtime }) => runtime.ledger));
   let isStopping = false;
 
@@ -92,7 +67,7 @@ export function startResidents(deps: ResidentsDeps) {
     });
   return {
     /** The residents that have joined. */
-    joined: (): readonly Resident[] => joined,
+    joined: (): readonly Nara[] => joined,
     /** Never resolves if they are stopped before. */
     allJoined: Promise.all(identities.map(joinLater)),
     /** All residents say chau at the same time, unless they go on at another server. */

@@ -49,25 +49,13 @@ export interface TroupeDeps {
   hasTunnel?(name: string): boolean;
 }
 
-export interface Troupe extends Pick<TroupeDeps, "clock" | "random"> {
-  /** The residents that have joined, in random order. None during quiet hours. */
-  available(): readonly Entertainer[];
-  /** The names of the visitors that are online. */
-  visitors(): readonly string[];
-  /** @param witnesses visitors who are told at once. Zines would reach them too late for a scene */
-  wave(actor: Entertainer, target: string, witnesses: readonly string[]): Promise<boolean>;
-  /** A resident tells one of its jokes to a visitor, who must be among the witnesses. */
-  teaseVisitor(visitor: string, witnesses: readonly string[]): Promise<boolean>;
-  teaseResident(witnesses: readonly string[]): Promise<boolean>;
-  sendGreeting(occasion: "welcome" | "welcomeBack", visitor: string): Promise<boolean>;
-  sendNews(): Promise<boolean>;
-}
+export type Troupe = ReturnType<typeof createTroupe>;
 
 const repeatAfterMs = 1_800_000;
 /** Pairs of a listener and a line. A visitor hears about 35 lines in half an hour. */
 const maxHeardLines = 5000;
 
-export function createTroupe(deps: TroupeDeps): Troupe {
+export function createTroupe(deps: TroupeDeps) {
   const { clock, random, roster, usesServer = () => true, hasTunnel = () => false } = deps;
   const lastSaidMs = new Map<string, number>();
   const lastHeardMs = new BoundedMap<string, number>(maxHeardLines);
@@ -143,17 +131,22 @@ export function createTroupe(deps: TroupeDeps): Troupe {
   return {
     clock,
     random,
+    /** The residents that have joined, in random order. None during quiet hours. */
     available,
+    /** The names of the visitors that are online. */
     visitors,
-    async wave(actor, target, witnesses) {
+    /** @param witnesses visitors who are told at once. Zines would reach them too late for a scene */
+    async wave(actor: Entertainer, target: string, witnesses: readonly string[]) {
       if (!(await actor.wave(target)).ok) return false;
       await tellWitnesses(actor, target, witnesses);
       return true;
     },
-    teaseVisitor: (visitor, witnesses) => tease(() => visitor, witnesses),
-    teaseResident: (witnesses) =>
+    /** A resident tells one of its jokes to a visitor, who must be among the witnesses. */
+    teaseVisitor: (visitor: string, witnesses: readonly string[]) =>
+      tease(() => visitor, witnesses),
+    teaseResident: (witnesses: readonly string[]) =>
       tease((speaker) => available().find((other) => other !== speaker)?.name, witnesses),
-    sendGreeting: (occasion, visitor) =>
+    sendGreeting: (occasion: WelcomeKind, visitor: string) =>
       say(
         (character) => postcards[character][occasion],
         [visitor],

@@ -13,12 +13,7 @@ export interface Growth {
   readonly bytes: number;
 }
 
-export interface DailyQuota {
-  /** Runs `write` if the growth fits, and otherwise returns "full". Only a stored write is charged. */
-  write(table: QuotaTable, growth: Growth, write: () => Promise<WriteResult>): Promise<WriteResult>;
-  /** Credits data that was added today and has now been deleted. */
-  refund(table: QuotaTable, deleted: Growth): void;
-}
+export type DailyQuota = ReturnType<typeof createDailyQuota>;
 
 export const dayOf = (unixMs: number): number => Math.floor(unixMs / dayMs);
 
@@ -44,7 +39,7 @@ export function createDailyQuota(
   clock: Pick<Clock, "nowNs">,
   quotas = limits.daily,
   { maxTableBytes, onExceeded }: QuotaOptions = {},
-): DailyQuota {
+) {
   const used = new Map<
     QuotaTable,
     Growth & { readonly day: number; readonly totalBytes: number }
@@ -63,12 +58,15 @@ export function createDailyQuota(
     else onExceeded?.();
     return fits;
   };
-  const refund: DailyQuota["refund"] = (table, { entries, bytes }) =>
+  const refund = (table: QuotaTable, { entries, bytes }: Growth): void =>
     void add(table, { entries: -entries, bytes: -bytes });
 
   return {
+    /** Credits data that was added today and has now been deleted. */
     refund,
-    async write(table, { entries, bytes }, write) {
+    /** Runs `write` if the growth fits, and otherwise returns "full". Only a stored write is charged. */
+    async write(table: QuotaTable, growth: Growth, write: () => Promise<WriteResult>) {
+      const { entries, bytes } = growth;
       // Growth is reserved before the write, and shrinkage is credited after it.
       const reserved = { entries: Math.max(0, entries), bytes: Math.max(0, bytes) };
       if (!add(table, reserved)) return "full";

@@ -6,9 +6,9 @@
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
-import { createKeyQueues } from "./key-queues.ts";
 import {
   bookkeepingBytes,
+  createKeyQueues,
   maxKeyBytes,
   type Store,
   type Table,

@@ -12,7 +12,7 @@ import { type Identity, identityNamed } from "../../nara/identity/identity.ts";
 import { parseSoul } from "../../nara/identity/soul.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
-import { errorCode, errorReason, replaceFile } from "../base/file-system.ts";
+import { errorReason, readTextFile, replaceFile } from "../base/file-system.ts";
 import { limits } from "../base/limits.ts";
 import { compareAndSwap, decodeJson, type Store, tables } from "./store.ts";
 
@@ -85,24 +85,16 @@ export const formatSouls = (residents: readonly Identity[]): string =>
  * A file that does not exist has no souls. A refusal names the file and the line, never the soul.
  */
 export function readSoulsFile(file: string): Outcome<readonly Identity[]> {
-  let text: string;
-  try {
-    text = readFileSync(file, "utf8");
-  } catch (error) {
-    if (errorCode(error) === "ENOENT") return accept([]);
-    return refuse(`souls file ${file} cannot be read (${errorReason(error)})`);
-  }
-  const parsed = parseSouls(text);
+  const text = readTextFile(file, "");
+  if (!text.ok) return refuse(`souls file ${file} ${text.refusal}`);
+  const parsed = parseSouls(text.value);
   return parsed.ok ? parsed : refuse(`souls file ${file}, ${parsed.refusal}`);
 }
 
 /** Each line is `soul` or `name soul`, is empty, or begins with `#`. A refusal begins with the number of the line. */
 export function parseSouls(text: string): Outcome<readonly Identity[]> {
   const residents: Identity[] = [];
-  for (const [index, line] of text
-    .replace(/^\u{feff}/u, "")
-    .split("\n")
-    .entries()) {
+  for (const [index, line] of text.split("\n").entries()) {
     const words = line.trim().split(/\s+/);
     if (words[0] === "" || words[0]?.startsWith("#")) continue;
     const resident = residentOf(words);

@@ -110,3 +110,27 @@ export const compareAndSwap = (
   value: Uint8Array,
 ): Promise<WriteResult> =>
   previous ? table.replace(key, previous, value) : table.create(key, value);
+
+/**
+ * Runs the operations on each key one after the other, as `Table` promises.
+ *
+ * @param opened no operation runs before it
+ */
+export function createKeyQueues(opened: Promise<unknown> = Promise.resolve()) {
+  /** The last operation of each key that has unfinished ones. */
+  const queues = new Map<string, Promise<unknown>>();
+  return {
+    /** @param operation never rejects */
+    inOrder<Result>(key: string, operation: () => Promise<Result>): Promise<Result> {
+      const result = (queues.get(key) ?? opened).then(operation).finally(() => {
+        if (queues.get(key) === result) queues.delete(key);
+      });
+      queues.set(key, result);
+      return result;
+    },
+    /** Waits for the operations so far on the keys that begin with `prefix`. */
+    settled: (prefix = ""): Promise<unknown> =>
+      Promise.all([opened, ...[...queues].map(([key, last]) => key.startsWith(prefix) && last)]),
+    isIdle: () => queues.size === 0,
+  };
+}

@@ -4,7 +4,7 @@
  */
 import type { IncomingMessage, Server } from "node:http";
 import { maxBatchBytes } from "../../nara/base/limits.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { accept, refuse } from "../../nara/base/outcome.ts";
 import { sourceHeader } from "../../nara/mesh/wire/http.ts";
 import { maxListeners, streamPath, type WebApi } from "../../nara/web-api/web-api.ts";
 import { fromFieldText, toFieldText } from "../../tunnel/frames.ts";
@@ -21,12 +21,6 @@ import {
 import type { RequestRules } from "../entry/request-rules.ts";
 import { overLimit, type Sources } from "../entry/sources.ts";
 
-export interface WebApis {
-  /** One URL for each resident, in the order of the residents. */
-  readonly urls: readonly string[];
-  stop(): void;
-}
-
 export interface WebApisDeps {
   readonly sources: Sources;
   readonly rules: RequestRules;
@@ -39,8 +33,8 @@ export interface WebApisDeps {
 
 const highestPort = 65_535;
 
-/** Starts all servers or none. A refusal says which option to change. */
-export async function startWebApis(deps: WebApisDeps): Promise<Outcome<WebApis>> {
+/** Starts all servers or none, and returns their URLs in order. A refusal says which option to change. */
+export async function startWebApis(deps: WebApisDeps) {
   const { sources, rules, host, port, apis } = deps;
   if (port + apis.length - 1 > highestPort)
     return refuse(`--api ${port} leaves no ports for ${apis.length} residents: choose a lower one`);

@@ -16,8 +16,7 @@ import { currentFormat, upgradeFormat, writeFormat } from "../store/format.ts";
 import { formatSouls, openVillageSouls, readLooks } from "../store/records.ts";
 import { type Store, tables } from "../store/store.ts";
 import { bytesOf } from "../store/store-acceptance.ts";
-import { exportCommand, exportedTables } from "./export.ts";
-import { importCommand } from "./import.ts";
+import { exportCommand, exportedTables, importCommand } from "./export-import.ts";
 
 const value = bytesOf("value");
 const refusalWith = (text: string) => refuse(expect.stringContaining(text));
