@@ -110,7 +110,7 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
   const admit = (
     connection: Connection,
     recentMessagesOn: SessionHost["recentMessagesOn"] = () => [],
-  ): void => {
+  ) => {
     const { source } = connection;
     if (clients.size >= settings.clients) {
       warn("plaza", `${place} is full, with ${settings.clients} clients`);
