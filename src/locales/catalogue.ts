@@ -1,5 +1,5 @@
 /** The catalogue of all texts in one language, and how a page loads it (docs/explanation/texts.md). */
-import { keepTrying } from "../shared/keep-trying.ts";
+import { retryDownload } from "../shared/retry-download.ts";
 import * as english from "./en/index.ts";
 import type { Language } from "./languages.ts";
 
@@ -28,6 +28,6 @@ const patienceMs = 10_000;
 /** English if the texts of the language cannot be loaded. */
 export async function loadCatalogue(language: Language): Promise<Catalogue> {
   const { load }: LanguageEntry = languages[language];
-  const texts = await keepTrying(load, AbortSignal.timeout(patienceMs));
+  const texts = await retryDownload(load, AbortSignal.timeout(patienceMs));
   return texts === undefined ? { ...english, language: "en" } : { ...texts, language };
 }

@@ -100,12 +100,12 @@ const changedParts = (delta: NaraViewDelta): readonly ViewPartName[] =>
   (Object.keys(delta) as ViewPartName[]).filter((name) => delta[name] !== undefined);
 
 /** The view after a delta. Parts that did not change stay the same objects. */
-export function withDelta(view: NaraView, delta: NaraViewDelta): NaraView {
+export function withDelta<View extends NaraView>(view: View, delta: NaraViewDelta): View {
   const changed: { [Name in ViewPartName]?: unknown } = {};
   for (const name of changedParts(delta)) {
     changed[name] = viewPartOf(name).apply(view[name], delta[name]);
   }
-  return { ...view, ...changed } as NaraView;
+  return { ...view, ...changed } as View;
 }
 
 /** Combines several deltas, which are in order, into one. */

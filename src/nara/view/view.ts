@@ -65,7 +65,7 @@ export type {
   ShownArrival,
   TimelineEntry,
 } from "../services/recall/recall-view.ts";
-export type { Score } from "../services/rock-paper-scissors/rock-paper-scissors.ts";
+export type { Score } from "../services/rock-paper-scissors.ts";
 export type { StashView } from "../services/stash/stash.ts";
 export type { SyncState, SyncView } from "../services/user-data/sync.ts";
 

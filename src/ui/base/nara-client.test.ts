@@ -192,7 +192,6 @@ const snapshot: ToPage = {
     view: sampleView(3, now),
     settings: sampleSettings,
     village: "",
-    outbox: [],
     storage: "working",
   },
 };

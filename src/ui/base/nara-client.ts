@@ -16,7 +16,7 @@ import {
   type CommandResults,
   commandTimeoutMs,
   type HostState,
-  type KeptPostcard,
+  type PageView,
   type Settings,
   type StorageState,
   type ToHost,
@@ -44,18 +44,16 @@ export interface NaraClient {
   /** The state of the host, without the view. */
   readonly host: () =>
     | Exclude<HostState, { status: "running" }>
-    | Omit<Extract<HostState, { status: "running" }>, "view" | "settings" | "outbox" | "storage">;
+    | Omit<Extract<HostState, { status: "running" }>, "view" | "settings" | "storage">;
   /** Why the nara does not answer, in a sentence; undefined while it answers. */
   readonly trouble: () => string | undefined;
   /**
    * A Solid store: components read fields, and only what changed is rendered again. Throws before
    * `host().status` was "running" for the first time; so does `settings`.
    */
-  readonly view: NaraView;
+  readonly view: PageView;
   /** What the person chose. The view shows what is in effect. */
   readonly settings: () => Settings;
-  /** The postcards of the person that are not home yet. A Solid store. */
-  readonly outbox: readonly KeptPostcard[];
   /** The time of the nara minus that of the device. */
   readonly clockOffsetMs: () => number;
   /** The time of the nara, Unix milliseconds. Use it instead of `Date.now()`: the device may be wrong. */
@@ -81,7 +79,6 @@ export const createNaraClient = (
   const [host, setHost] = createSignal<ReturnType<NaraClient["host"]>>({ status: "starting" });
   const [view, setView] = createStore<Partial<NaraView>>({});
   const [settings, setSettings] = createSignal<Settings>();
-  const [outbox, setOutbox] = createStore<readonly KeptPostcard[]>([]);
   const [clockOffsetMs, setClockOffsetMs] = createSignal(0);
   const [storage, setStorage] = createSignal<StorageState>("working");
   const [writtenCards, setWrittenCards] = createSignal<readonly WrittenPostcard[]>([]);
@@ -136,9 +133,6 @@ export const createNaraClient = (
     batch(() => {
       showView(state.view, before.status === "running" ? before.view : undefined);
       setSettings(state.settings);
-      if (before.status !== "running" || before.outbox !== state.outbox) {
-        setOutbox(reconcile(structuredClone(state.outbox), { key: "message" }));
-      }
       setStorage(state.storage);
       const { status, village } = state;
       const shown = host();
@@ -179,14 +173,13 @@ export const createNaraClient = (
   return {
     host,
     trouble,
-    outbox,
     clockOffsetMs,
     nowMs: () => Date.now() + untrack(clockOffsetMs),
     storage,
     isRestored: () => copy.host.status === "running" && copy.host.isRestored === true,
     get view() {
       if (untrack(settings) === undefined) throw notRunningYet();
-      return view as NaraView;
+      return view as PageView;
     },
     settings: () => {
       const chosen = settings();

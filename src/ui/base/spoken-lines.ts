@@ -12,7 +12,7 @@ import type { Language } from "../../locales/languages.ts";
 import { withTarget } from "../../nara/events/quips.ts";
 import type { CharacterId } from "../../nara/identity/looks.ts";
 import type { Accountable, CarriedPostcard } from "../../nara/view/view.ts";
-import { keepTrying } from "../../shared/keep-trying.ts";
+import { retryDownload } from "../../shared/retry-download.ts";
 import { jokeKeyOfIndex } from "../../worker/protocol.ts";
 import type { NaraNames } from "./names.ts";
 import type { NaraClient } from "./nara-client.ts";
@@ -57,7 +57,7 @@ export function loadResidentLines(
     const download = new AbortController();
     onCleanup(() => download.abort());
     const load = () => Promise.all([loaders.en(), loaders[language]()]);
-    void keepTrying(load, download.signal).then(setLines);
+    void retryDownload(load, download.signal).then(setLines);
   });
 
   const characterOf = ({ key, role }: Accountable): CharacterId | undefined =>

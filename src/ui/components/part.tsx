@@ -11,7 +11,7 @@ import {
   untrack,
 } from "solid-js";
 import { Dynamic } from "solid-js/web";
-import { keepTrying } from "../../shared/keep-trying.ts";
+import { retryDownload } from "../../shared/retry-download.ts";
 import { usePage, useTexts } from "../base/page-context.ts";
 
 /** The code of a component is missing. The part around it calls `load` until that succeeds. */
@@ -63,7 +63,7 @@ const Notice = (props: { readonly error: unknown; readonly showAgain: () => void
   if (error instanceof NotLoaded) {
     const shown = new AbortController();
     onCleanup(() => shown.abort());
-    void keepTrying(error.load, shown.signal).then(() => shown.signal.aborted || showAgain());
+    void retryDownload(error.load, shown.signal).then(() => shown.signal.aborted || showAgain());
   } else reportError(error);
   return (
     <p class="notice" role="alert">

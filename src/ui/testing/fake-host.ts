@@ -146,19 +146,20 @@ const inspectedNara = (name: string): CommandResults["inspectSoul"] => {
 };
 
 /** A running nara with `count` neighbours. `mine` is the seed of its looks. */
-export const runningState = (count: number, nowMs: number, mine?: number): HostState => ({
-  status: "running",
-  storage: "working",
-  view: sampleView(count, nowMs, mine),
-  settings: sampleSettings,
-  village: "",
-  outbox: [
-    { message: "Greetings from the train", state: "waiting" },
-    ...sampleView(count, nowMs, mine).postcards.underWay.map(
-      ({ message }) => ({ message, state: "travelling" }) as const,
-    ),
-  ],
-});
+export const runningState = (count: number, nowMs: number, mine?: number): HostState => {
+  const view = sampleView(count, nowMs, mine);
+  const outbox = [
+    { message: "Greetings from the train", state: "waiting" } as const,
+    ...view.postcards.underWay.map(({ message }) => ({ message, state: "travelling" }) as const),
+  ];
+  return {
+    status: "running",
+    storage: "working",
+    view: { ...view, outbox: outbox.map((card) => ({ ...card, id: card.message })) },
+    settings: sampleSettings,
+    village: "",
+  };
+};
 
 /** A new nara without neighbours. `sendDelta(greeting(…))` adds them one by one. */
 export const newbornState = (nowMs: number, mine?: number): HostState => {
@@ -168,7 +169,6 @@ export const newbornState = (nowMs: number, mine?: number): HostState => {
     storage: "working",
     settings: sampleSettings,
     village: "",
-    outbox: [],
     view: { ...view, me: { ...view.me, lastStartAtMs: nowMs, booting: true }, drops: [] },
   };
 };

@@ -15,7 +15,7 @@ import type {
 import type { NaraView } from "../../nara/view/view-parts.ts";
 import { createAvatarRandom } from "../../shared/creature/silhouette.ts";
 import { oklchToHex } from "../../shared/oklch.ts";
-import type { Settings } from "../../worker/protocol.ts";
+import type { PageView, Settings } from "../../worker/protocol.ts";
 
 const first = [
   "mystic",
@@ -329,7 +329,7 @@ export const sampleClout = ({ me, neighbours }: Pick<NaraView, "me" | "neighbour
 /** Parts without a sample look as in a new nara. */
 const firstView = createIdleNara().view();
 
-export const sampleView = (count: number, nowMs: number, mine = 5): NaraView => {
+export const sampleView = (count: number, nowMs: number, mine = 5): PageView => {
   const neighbours = Array.from({ length: count }, (_, at) => sampleNeighbour(at, nowMs));
   const entries = Math.min(100, count * 3);
   return {
@@ -370,6 +370,7 @@ export const sampleView = (count: number, nowMs: number, mine = 5): NaraView => 
         sources: neighbours.slice(0, 4).map(({ name }) => name),
       },
     },
+    outbox: [],
     postcards: samplePostcards(neighbours, mine, nowMs),
     stash: {
       isSearching: false,

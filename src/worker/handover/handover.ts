@@ -34,7 +34,6 @@ import {
   handoverUrl,
   parseHandoverFragment,
 } from "../../shared/server-contract.ts";
-import { mergeStoredOutboxes, outboxKey } from "../hosted-nara/outbox.ts";
 import type { Database, DatabaseEntry } from "../storage/database.ts";
 import type { RecoveryCookie } from "../storage/recovery-cookie.ts";
 import {
@@ -44,7 +43,13 @@ import {
   replacedSoulsKey,
   settingsKey,
 } from "../storage/soul-store.ts";
-import { createHostStorage, namedSoul, soulKey } from "../storage/storage.ts";
+import {
+  createHostStorage,
+  namedSoul,
+  outboxKey,
+  soulKey,
+  storedOutbox,
+} from "../storage/storage.ts";
 
 /** What the page knows. A worker has no access to its address or to Web Storage. */
 export interface HandoverInput {
@@ -287,9 +292,17 @@ export function createOriginData({ database, cookie, nowMs }: OriginDataDeps) {
 function mergeValues(key: string, present: unknown, incoming: unknown): unknown {
   if (present === undefined) return incoming;
   if (key === replacedSoulsKey) return mergeSouls(present, incoming);
-  if (key === outboxKey) return mergeStoredOutboxes(present, incoming);
+  if (key === outboxKey) return mergeOutboxes(present, incoming);
   const record = parseRecord(incoming);
   return record !== undefined && supersedes(record, parseRecord(present)) ? incoming : present;
+}
+
+/** Joins two stored outboxes. The user decides whether to send the postcards of the second one. */
+function mergeOutboxes(first: unknown, second: unknown): unknown {
+  const [a, b] = [v.safeParse(storedOutbox, first), v.safeParse(storedOutbox, second)];
+  if (!a.success || !b.success) return a.success ? first : second;
+  const left = new Set([...a.output.left, ...b.output.left, ...b.output.messages]);
+  return { ...a.output, left: [...left].filter((text) => !a.output.messages.includes(text)) };
 }
 
 const parseRecord = (value: unknown) =>

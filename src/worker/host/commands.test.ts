@@ -57,15 +57,6 @@ test("the answer to a game has its result, or says why there was none", async ()
   expect((await ask(host, page, "play", ["fox", "well" as "rock"])).ok).toBe(false);
 });
 
-test("a postcard is sent, or the refusal says why not", async () => {
-  const host = createTestHost();
-  const page = await visit(host);
-  expect(await ask(host, page, "queuePostcard", ["hello"])).toMatchObject({ ok: true });
-  expect(await ask(host, page, "queuePostcard", [""])).toEqual(refuse("there is nothing on it"));
-  const tooLong = "x".repeat(5000);
-  expect((await ask(host, page, "queuePostcard", [tooLong])).ok).toBe(false);
-});
-
 test("a command of a service waits for earlier changes, and goes to the nara that runs then", async () => {
   const host = createTestHost();
   const page = await visit(host);

@@ -1,10 +1,9 @@
 /**
- * The commands that only a host can carry out, because they concern which soul runs or what is stored on
- * this device. They are declared like those of services, and one dispatcher runs both kinds.
+ * The commands that only a host can carry out, because they choose, store or replace the soul and its
+ * settings. They are declared like those of services, and one dispatcher runs both kinds.
  */
 
 import * as v from "valibot";
-import { maxDumpBytes } from "../../nara/base/limits.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { auraOf } from "../../nara/identity/aura.ts";
@@ -24,8 +23,7 @@ import {
 import { parseSnapshot } from "../../nara/services/backup.ts";
 import type { ServiceCommands } from "../../nara/services/service-list.ts";
 import type { NaraLooks } from "../../nara/view/view.ts";
-import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
-import { exportEvents, importEvents } from "../storage/event-files.ts";
+import type { DeviceCommands, HostedNara } from "../hosted-nara/hosted-nara.ts";
 import { settingChange } from "../storage/settings.ts";
 import {
   isSameIdentity,
@@ -38,12 +36,13 @@ import {
   type StoredUserDataDeps,
   summariseUserData,
 } from "../storage/stored-user-data.ts";
-import type { NaraRunner, NaraRunnerParts } from "./nara-runner.ts";
+import type { NaraRunner, NaraRunnerDeps } from "./nara-runner.ts";
 
 type HostCommands = ReturnType<typeof createHostCommands>;
-type Commands = ServiceCommands & {
-  readonly [Name in keyof HostCommands]: HostCommands[Name]["run"];
-};
+type Commands = ServiceCommands &
+  DeviceCommands & {
+    readonly [Name in keyof HostCommands]: HostCommands[Name]["run"];
+  };
 
 export type CommandName = keyof Commands;
 /** The arguments of each command. */
@@ -76,16 +75,7 @@ const soulSchema = v.object({ soul: shortText, name: shortText });
 const backupSchema = v.object({ ...soulSchema.entries, userData: v.optional(v.string()) });
 type Backup = v.InferOutput<typeof backupSchema>;
 
-/** One event a line, as JSON. */
-export const eventFileSchema = v.pipe(
-  v.blob("choose a file with memories"),
-  v.check(
-    ({ size }) => size <= maxDumpBytes,
-    `a file with memories can have at most ${maxDumpBytes >> 20} MB`,
-  ),
-);
-
-type CommandDeps = StoredUserDataDeps & Pick<NaraRunnerParts, "random">;
+type CommandDeps = StoredUserDataDeps & Pick<NaraRunnerDeps, "random">;
 type MaybeAsync<Result> = Outcome<Result> | Promise<Outcome<Result>>;
 
 /** Returns a function that runs a command of the host or of a service, with unchecked arguments. */
@@ -106,23 +96,17 @@ export function createDispatcher(runner: NaraRunner, deps: CommandDeps) {
     return result.ok || (await nara.reachesOthers()) ? result : notConnected;
   };
 
-  return (name: string, args: unknown): Promise<Outcome<unknown>> =>
-    hostCommands.get(name)?.run(args) ??
-    withNara(runner, (nara) => {
-      const found = nara.commands.get(name);
-      if (found === undefined) return refuse(`There is no command “${name}”.`);
-      return found.sends ? whileConnected(nara, () => found.run(args)) : found.run(args);
-    });
-}
-
-/** Uses the nara that runs after all earlier changes. Later commands do not wait for this one. */
-async function withNara<Result>(
-  runner: NaraRunner,
-  use: (nara: HostedNara) => MaybeAsync<Result>,
-): Promise<Outcome<Result>> {
-  await runner.inTurn(async () => {});
-  const nara = runner.nara();
-  return nara.ok ? use(nara.value) : nara;
+  return async (name: string, args: unknown): Promise<Outcome<unknown>> => {
+    const hostCommand = hostCommands.get(name);
+    if (hostCommand !== undefined) return hostCommand.run(args);
+    // It goes to the nara that runs after all earlier changes. Later commands do not wait for it.
+    await runner.settled();
+    const nara = runner.nara();
+    if (!nara.ok) return nara;
+    const found = nara.value.commands.get(name);
+    if (found === undefined) return refuse(`There is no command “${name}”.`);
+    return found.sends ? whileConnected(nara.value, () => found.run(args)) : found.run(args);
+  };
 }
 
 export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
@@ -137,17 +121,7 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       takes,
       sends: false,
       run: async (...args) =>
-        (await runner.inTurn(async () => run(...args))) ?? refuse(texts().host.error),
-    });
-
-  const onNara = <Args extends readonly unknown[], Result>(
-    takes: SchemasOf<Args>,
-    run: (nara: HostedNara, ...args: Args) => MaybeAsync<Result>,
-  ) =>
-    command<Args, Result>({
-      takes,
-      sends: false,
-      run: (...args) => withNara(runner, (nara) => run(nara, ...args)),
+        (await runner.enqueue(async () => run(...args))) ?? refuse(texts().host.error),
     });
 
   const describeSoul = (identity: Identity): InspectedSoul => {
@@ -262,7 +236,7 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       return accept({ ...describeSoul(identity), soul: identity.soulText });
     }),
     useHere: queued([], runner.useHere),
-    signOut: queued([], runner.signOut),
+    signOut: queued([], () => runner.signOut()),
     erase: queued([], runner.erase),
     goToVillage: queued([shortText], runner.goToVillage),
     changeSetting: queued([settingChange], runner.changeSetting),
@@ -273,23 +247,5 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       sends: false,
       run: async () => accept(await deps.storage.storeAgain()),
     }),
-    /** Puts a postcard into the outbox, or sends a failed one again. */
-    queuePostcard: onNara([shortText], (nara, message: string) =>
-      nara.view().preferences.readOnly
-        ? refuse(texts().refusals.readOnly)
-        : nara.outbox.send(message),
-    ),
-    discardPostcard: onNara([shortText], (nara, message: string) => nara.outbox.discard(message)),
-    /** What the nara knew at the end of the last visit; null if there was none. */
-    readLastVisit: onNara([], async (nara) => accept(await nara.visits.last())),
-    /** A file with the events that may leave this host. A guest on a website exports only its own. */
-    exportEvents: onNara([], async (nara) => {
-      const events = nara.memories();
-      return accept({ dump: await exportEvents(events, clock), events: events.length });
-    }),
-    /** Remembers the events of such a file, or of one that the reference's backup tool wrote. */
-    importEvents: onNara([eventFileSchema], (nara, dump: Blob) =>
-      importEvents(dump, nara, () => runner.isRunning(nara), texts()),
-    ),
   };
 }

@@ -20,9 +20,10 @@ import { type Language, textsByLanguage } from "../../locales/languages.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { wholeNumber } from "../../nara/base/schemas.ts";
-import type { CurrentTexts } from "../../nara/base/texts.ts";
+import type { Texts } from "../../nara/base/texts.ts";
 import { shortText } from "../../nara/runtime/service-api.ts";
 import { mergeDeltas, type NaraViewDelta } from "../../nara/view/view-parts.ts";
+import { eventFileSchema } from "../hosted-nara/event-files.ts";
 import {
   buildId,
   type HostState,
@@ -31,11 +32,11 @@ import {
   type PagePort,
   type ToHost,
 } from "../messaging/messages.ts";
-import { type CommandName, createDispatcher, eventFileSchema } from "./commands.ts";
-import { createNaraRunner, type NaraRunner, type NaraRunnerParts } from "./nara-runner.ts";
+import { type CommandName, createDispatcher } from "./commands.ts";
+import { createNaraRunner, type NaraRunner, type NaraRunnerDeps } from "./nara-runner.ts";
 import { filterDelta, filterResult, filterView } from "./stranger-filter.ts";
 
-export interface HostParts extends Omit<NaraRunnerParts, "onState" | "onDelta">, HostLanguage {
+interface HostDeps extends NaraRunnerDeps, Pick<HostLanguage, "chooseLanguage"> {
   /** How the clock is corrected, if it is. */
   readonly time?: Pick<ServerTime, "offsetMs" | "onChange">;
   /** When the worker was loaded, by the clock of the device. */
@@ -111,9 +112,9 @@ interface ConnectedPage {
 
 export type Host = ReturnType<typeof createHost>;
 
-export function createHost(parts: HostParts) {
-  const { clock, locks } = parts;
-  const epoch = bytesToHex(parts.random.bytes(8));
+export function createHost(deps: HostDeps) {
+  const { clock, locks } = deps;
+  const epoch = bytesToHex(deps.random.bytes(8));
   const pages = new Set<ConnectedPage>();
   let seq = 0;
   let pendingDeltas: NaraViewDelta[] = [];
@@ -129,7 +130,7 @@ export function createHost(parts: HostParts) {
 
   const sendState = (page: ConnectedPage): void => {
     page.updates = "everything";
-    const clockOffsetMs = parts.time?.offsetMs() ?? 0;
+    const clockOffsetMs = deps.time?.offsetMs() ?? 0;
     page.port.post({ type: "state", epoch, seq, state: filteredState(), clockOffsetMs });
   };
 
@@ -155,8 +156,7 @@ export function createHost(parts: HostParts) {
     for (const page of pages) if (page.updates !== "nothing") sendState(page);
   };
 
-  const runner = createNaraRunner({
-    ...parts,
+  const runner = createNaraRunner(deps, {
     onDelta: (delta, { strangers }) => {
       if (pages.size === 0) return;
       pendingDeltas.push(filterDelta(delta, strangers));
@@ -165,18 +165,16 @@ export function createHost(parts: HostParts) {
     onState: sendStateToAll,
   });
 
-  parts.time?.onChange(({ isFirstAnswer }) => {
+  deps.time?.onChange(({ isFirstAnswer }) => {
     sendStateToAll();
-    if (isFirstAnswer && runner.nara().ok) void runner.inTurn(runner.restart);
+    if (isFirstAnswer && runner.nara().ok) void runner.enqueue(runner.restart);
   });
-  parts.storage.onState(sendStateToAll);
+  deps.storage.onState(sendStateToAll);
 
-  const dispatch = createDispatcher(runner, parts);
-  const copies = createNaraCopies({
-    clock,
-    runner,
-    receivers: () => (pages.size > 1 ? [...pages].map(({ port }) => port) : []),
-  });
+  const dispatch = createDispatcher(runner, deps);
+  const copies = createNaraCopies(clock, runner, () =>
+    pages.size > 1 ? [...pages].map(({ port }) => port) : [],
+  );
 
   /** The nara has the focus while any page has it, in whatever order the pages report. */
   const setFocus = (page: ConnectedPage, hasFocus: boolean) => {
@@ -191,7 +189,7 @@ export function createHost(parts: HostParts) {
     // A page that crashes cannot report that it has lost the focus.
     if (page.hasFocus) void setFocus(page, false);
     if (pages.size > 0) {
-      if (page.port.ownsWorker) parts.close();
+      if (page.port.ownsWorker) deps.close();
       return;
     }
     if (outlivesPages) cancelClose = clock.after(reloadWaitMs, () => void stopAndClose());
@@ -200,7 +198,7 @@ export function createHost(parts: HostParts) {
 
   const stopAndClose = async (): Promise<void> => {
     await runner.stop();
-    if (pages.size === 0) parts.close();
+    if (pages.size === 0) deps.close();
   };
 
   const addPage = (page: ConnectedPage): void => {
@@ -215,9 +213,9 @@ export function createHost(parts: HostParts) {
     outlivesPages = hello.outlivesPages;
     page.stopWatching();
     page.stopWatching = watchPage(page, hello.pageLock);
-    if (parts.chooseLanguage(hello.language)) sendStateToAll();
+    if (deps.chooseLanguage(hello.language)) sendStateToAll();
     // A page also says hello when it becomes visible.
-    if (runner.nara().ok) void parts.storage.check();
+    if (runner.nara().ok) void deps.storage.check();
     runner.start(hello);
     copies.receiveHello(page.port, hello.copy);
     if (pendingDeltas.length === 0) sendState(page);
@@ -241,7 +239,7 @@ export function createHost(parts: HostParts) {
     }
     pages.clear();
     void runner.stop();
-    parts.close();
+    deps.close();
   };
 
   const runCommand = async (
@@ -262,8 +260,8 @@ export function createHost(parts: HostParts) {
           : result;
       page.port.post({ type: "result", id, result: filtered });
     } catch (error) {
-      page.port.post({ type: "result", id, result: refuse(parts.texts().host.error) });
-      parts.log({ level: "warn", service: "host", text: `${name}: ${String(error)}` });
+      page.port.post({ type: "result", id, result: refuse(deps.texts().host.error) });
+      deps.log({ level: "warn", service: "host", text: `${name}: ${String(error)}` });
     }
   };
 
@@ -275,7 +273,7 @@ export function createHost(parts: HostParts) {
     else if (message.type === "leaving") removePage(page);
     else if ("origin" in message) receiveHello(page, message);
     // Of two builds, the one that was loaded later is served now.
-    else if (message.loadedAtMs > parts.loadedAtMs) yieldToBuild(message.protocol);
+    else if (message.loadedAtMs > deps.loadedAtMs) yieldToBuild(message.protocol);
     else {
       page.port.post({ type: "welcome", protocol: buildId, epoch });
       removePage(page);
@@ -293,13 +291,6 @@ export function createHost(parts: HostParts) {
   };
 }
 
-export interface NaraCopiesParts {
-  readonly clock: Clock;
-  readonly runner: Pick<NaraRunner, "copy" | "inTurn">;
-  /** No copies are made while there are none. */
-  receivers(): readonly PagePort[];
-}
-
 const periodMs = 60_000;
 /** Copies of a large memory are made less often, so that they take at most half a percent of the time. */
 const pausePerWork = 200;
@@ -307,18 +298,17 @@ const pausePerWork = 200;
 /**
  * Gives the pages copies of the nara's life and memories while there are several pages. If the host ends
  * without notice, the next one gets a copy from a page and continues the nara (docs/explanation/hosts.md).
+ *
+ * @param receivers no copies are made while there are none
  */
-function createNaraCopies({ clock, runner, receivers }: NaraCopiesParts): {
-  /** To be called after a page said hello. @param copy the one that the page has */
-  receiveHello(page: PagePort, copy: NaraCopy | undefined): void;
-} {
+function createNaraCopies(clock: Clock, runner: NaraRunner, receivers: () => readonly PagePort[]) {
   let isCopying = false;
   let latest: NaraCopy | undefined;
 
   const copyNow = async (): Promise<void> => {
     const startedMs = clock.monotonicMs();
     // Waits until the nara has started.
-    await runner.inTurn(async () => {});
+    await runner.settled();
     const copy = await runner.copy();
     if (copy !== undefined) {
       latest = copy;
@@ -335,7 +325,8 @@ function createNaraCopies({ clock, runner, receivers }: NaraCopiesParts): {
   };
 
   return {
-    receiveHello: (page, copy) => {
+    /** @param copy the one that the page has */
+    receiveHello(page: PagePort, copy: NaraCopy | undefined): void {
       if (latest !== undefined) page.post({ type: "copy", copy: latest });
       if (isCopying || receivers().length === 0) return;
       isCopying = true;
@@ -350,20 +341,20 @@ function createNaraCopies({ clock, runner, receivers }: NaraCopiesParts): {
   };
 }
 
-/** The language of a host and its nara (docs/explanation/texts.md). */
-export interface HostLanguage {
-  readonly texts: CurrentTexts;
-  /** @returns whether the language has changed */
-  chooseLanguage(language: Language): boolean;
-}
+type HostLanguage = ReturnType<typeof createHostLanguage>;
 
-/** @param logDetail gets the technical details of refusals, which a person does not see */
-export function createHostLanguage(logDetail: (detail: string) => void): HostLanguage {
+/**
+ * The language of a host and its nara (docs/explanation/texts.md).
+ *
+ * @param logDetail gets the technical details of refusals, which the user does not see
+ */
+export function createHostLanguage(logDetail: (detail: string) => void) {
   let chosen: Language = "en";
   let texts = { ...textsByLanguage[chosen], logDetail };
   return {
-    texts: () => texts,
-    chooseLanguage(language) {
+    texts: (): Texts => texts,
+    /** @returns whether the language has changed */
+    chooseLanguage(language: Language): boolean {
       const isChanged = language !== chosen;
       chosen = language;
       if (isChanged) texts = { ...textsByLanguage[chosen], logDetail };

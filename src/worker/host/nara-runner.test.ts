@@ -427,8 +427,8 @@ test("a nara that was opened on another device rests here, until the person brin
 test("a nara visits the readers of a website, and has its memories again when it returns", async () => {
   const host = createTestHost();
   const page = await visit(host);
-  const { hosted, memories } = host.naras.first();
-  await hosted.remember([newSyncEvent("social", 1n, { type: "tease", actor: "alice" })]);
+  const { memories } = host.naras.first();
+  memories.push(newSyncEvent("social", 1n, { type: "tease", actor: "alice" }));
   const goTo = (village: string) => askAndWait(host, page, "goToVillage", [village]);
   expect(await goTo("blog.example")).toEqual(accepted);
   expect(stateOf(page)).toMatchObject({ status: "running", village: "blog.example" });

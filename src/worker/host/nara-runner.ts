@@ -2,6 +2,9 @@
  * Decides which nara runs in this browser profile: the one whose soul is stored. An exclusive lock
  * on its key keeps two hosts from running it at the same time; a host that finds the lock taken
  * waits, and takes over when the other host ends.
+ *
+ * All changes run in one serial queue. Only `stop` does not wait for it, because the worker may end at
+ * once. So work checks `isStopped` after it has waited, and before it starts a nara.
  */
 
 import { msOf } from "../../nara/base/nanoseconds.ts";
@@ -30,8 +33,7 @@ import {
   type NaraCopy,
   type ToHost,
 } from "../messaging/messages.ts";
-import { exportEvents, importEvents } from "../storage/event-files.ts";
-import type { RecoveryCookie, RestoreError } from "../storage/recovery-cookie.ts";
+import type { RecoveryCookie } from "../storage/recovery-cookie.ts";
 import type { SettingChange, Settings } from "../storage/settings.ts";
 import {
   isSameIdentity,
@@ -42,10 +44,10 @@ import {
   recentlyReplaced,
   type SoulStore,
 } from "../storage/soul-store.ts";
-import type { HostStorage, StorageState } from "../storage/storage.ts";
+import type { HostStorage } from "../storage/storage.ts";
 import { deleteUserData, migrateDevice } from "../storage/stored-user-data.ts";
 
-export interface NaraRunnerParts {
+export interface NaraRunnerDeps {
   /** See worker-names.ts. */
   readonly workerName: string;
   readonly clock: Clock;
@@ -60,7 +62,10 @@ export interface NaraRunnerParts {
   readonly maker: Promise<NaraMaker>;
   /** Memory of the device, GiB, rounded; undefined if the browser does not say it. */
   readonly deviceGib: number | undefined;
-  /** Called when the status changed, a setting or the outbox changed, or another nara runs. */
+}
+
+interface RunnerListeners {
+  /** Called when the status or a setting has changed, or another nara runs. */
   onState(): void;
   onDelta(delta: NaraViewDelta, nara: HostedNara): void;
 }
@@ -71,6 +76,7 @@ type StartingHello = Pick<
 >;
 
 interface ChangeIdentityOptions {
+  /** With it, the nara goes on with its settings, life and memories. */
   readonly continuation?: Continuation;
   /** If the current nara is an empty newborn, it is not stored among the replaced ones. */
   readonly discardsNewborn?: boolean;
@@ -88,15 +94,13 @@ interface VillageVisit {
   readonly memories: Blob;
 }
 
+/** The state of the host, with the identity and the lock that belong to it. */
 type Phase =
-  | { readonly is: "stopped" }
-  | { readonly is: "signed-out"; readonly isErased: boolean }
-  | { readonly is: "no-nara"; readonly reason: "requested" | RestoreError }
-  | { readonly is: "soul-unreadable"; readonly stored: string; readonly why: string }
-  | { readonly is: "erased"; readonly identity: Identity; readonly unlock: Cancel }
-  | { readonly is: "elsewhere"; readonly identity: Identity; readonly stopWaiting: Cancel }
+  | Extract<HostState, { status: "starting" | "signed-out" | "no-nara" | "soul-unreadable" }>
+  | { readonly status: "erased"; readonly identity: Identity; readonly unlock: Cancel }
+  | { readonly status: "elsewhere"; readonly identity: Identity; readonly stopWaiting: Cancel }
   | {
-      readonly is: "on-other-device";
+      readonly status: "on-other-device";
       readonly identity: Identity;
       readonly isSyncOff: boolean;
       /** For the case that the person brings the nara back. */
@@ -104,7 +108,7 @@ type Phase =
       readonly unlock: Cancel;
     }
   | {
-      readonly is: "running";
+      readonly status: "running";
       readonly identity: Identity;
       readonly nara: HostedNara;
       readonly settings: Settings;
@@ -112,7 +116,7 @@ type Phase =
       readonly stopWatching: Cancel;
       readonly unlock: Cancel;
     };
-type Running = Extract<Phase, { is: "running" }>;
+type Running = Extract<Phase, { status: "running" }>;
 
 /** How long a nara may take to say chau and disconnect. */
 const stopTimeoutMs = 3000;
@@ -124,99 +128,92 @@ const erasedFlagOf = ({ id }: Identity): string => `erased ${id}`;
 
 export type NaraRunner = ReturnType<typeof createNaraRunner>;
 
-export function createNaraRunner(parts: NaraRunnerParts) {
-  const { clock, random, store, locks, cookie, texts } = parts;
-  const queue = createWorkQueue((why) => parts.log({ level: "error", service: "host", text: why }));
-  let phase: Phase = { is: "stopped" };
-  let isStarted = false;
+export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: RunnerListeners) {
+  const { clock, random, store, locks, cookie, texts } = deps;
+  const queue = createWorkQueue((why) => deps.log({ level: "error", service: "host", text: why }));
+  let phase: Phase = { status: "starting" };
+  /** The hello for which the nara is started. Undefined before that, and after a stop. */
+  let startedBy: StartingHello | undefined;
   let origin = "";
   /** A nara whose name is new to the server joins the village of the nara with this name. */
   let invitedBy: string | undefined;
-  /** Counts stops. Asynchronous work compares it, because it must not start a nara after a stop. */
-  let stops = 0;
+  /** A start resets it only in the queue, so the work that a stop has interrupted still sees it. */
+  let isStopped = true;
   /** The id of the nara that the recovery cookie has restored. */
   let restoredId: string | undefined;
 
   const enter = (next: Phase): void => {
     phase = next;
-    parts.onState();
+    onState();
   };
 
   const lockOf = async (identity: Identity): Promise<string> =>
-    `${parts.workerName} ${(await parts.maker).publicKeyOf(identity)}`;
+    `${deps.workerName} ${(await deps.maker).publicKeyOf(identity)}`;
 
-  const hasSameLock = async (one: Identity, other: Identity): Promise<boolean> =>
-    (await lockOf(one)) === (await lockOf(other));
+  const hasSameLock = async (a: Identity, b: Identity): Promise<boolean> =>
+    (await lockOf(a)) === (await lockOf(b));
 
   const load = (): Promise<LoadedIdentity> => loadIdentity(store, random, texts());
 
   /** No nara is born while there may be a cookie, because the newborn's cookie would overwrite it. */
-  const restoreAndRun = async (
-    hello: StartingHello,
-    stopsBefore: number,
-    retries = 0,
-  ): Promise<void> => {
-    if ((await store.read()).is !== "none") return runStored(stopsBefore, hello.copy);
+  const restoreAndRun = async (hello: StartingHello, retries = 0): Promise<void> => {
+    if ((await store.read()).is !== "none") return runStored(hello.copy);
     const restored = await cookie.restore();
-    if (stopsBefore !== stops) return;
+    if (isStopped) return;
     if (restored.ok) {
       restoredId = restored.value?.id;
       if (restored.value !== undefined) await store.writeIfNone(namedSoulOf(restored.value));
-      else if (hello.bringsNara) return enter({ is: "no-nara", reason: "requested" });
-      return runStored(stopsBefore, hello.copy);
+      else if (hello.bringsNara) return enter({ status: "no-nara", reason: "requested" });
+      return runStored(hello.copy);
     }
-    const waiting: Phase = { is: "no-nara", reason: restored.refusal };
+    const waiting: Phase = { status: "no-nara", reason: restored.refusal };
     enter(waiting);
     if (restored.refusal === "erased") return void cookie.remove();
     const retry = async (): Promise<void> => {
-      if (phase === waiting) await restoreAndRun(hello, stopsBefore, retries + 1);
+      if (phase === waiting) await restoreAndRun(hello, retries + 1);
     };
     clock.after(backoffMs(restoreBackoff, retries), () => void queue.run(retry));
   };
 
   /** Runs the stored nara. If another host runs it, waits until that host ends. */
-  const runStored = async (stopsBefore: number, copy?: NaraCopy): Promise<void> => {
+  const runStored = async (copy?: NaraCopy): Promise<void> => {
     const loaded = await load();
-    if (stopsBefore !== stops) return;
-    if (!loaded.ok) return enter({ is: "soul-unreadable", ...loaded.refusal });
+    if (isStopped) return;
+    if (!loaded.ok) return enter({ status: "soul-unreadable", ...loaded.refusal });
     const identity = loaded.value;
     const lock = await lockOf(identity);
     const unlock = await locks.tryTake(lock);
-    if (stopsBefore !== stops) return unlock?.();
+    if (isStopped) return unlock?.();
     const continuation = copy?.naraId === identity.id ? copy : undefined;
-    if (unlock !== undefined) return run(identity, unlock, stopsBefore, continuation);
-    const onTaken = (taken: Cancel): void => {
-      void queue.run(() => takeOver(identity, taken, stopsBefore));
-    };
-    enter({ is: "elsewhere", identity, stopWaiting: locks.take(lock, onTaken) });
+    if (unlock !== undefined) return run(identity, unlock, continuation);
+    const stopWaiting = locks.take(
+      lock,
+      (taken) => void queue.run(() => takeOver(identity, taken)),
+    );
+    enter({ status: "elsewhere", identity, stopWaiting });
   };
 
   /** The other host ended. It may have stored another identity since this one began to wait. */
-  const takeOver = async (
-    expected: Identity,
-    unlock: Cancel,
-    stopsBefore: number,
-  ): Promise<void> => {
+  const takeOver = async (expected: Identity, unlock: Cancel): Promise<void> => {
     const loaded = await load();
     const isExpected = loaded.ok && (await hasSameLock(loaded.value, expected));
-    if (stopsBefore === stops && isExpected) return run(loaded.value, unlock, stopsBefore);
+    if (!isStopped && isExpected) return run(loaded.value, unlock);
     unlock();
-    if (stopsBefore === stops) await runStored(stopsBefore);
+    if (!isStopped) await runStored();
   };
 
   const run = async (
     identity: Identity,
     unlock: Cancel,
-    stopsBefore: number,
     { life, memories }: Continuation = {},
     villageVisit?: VillageVisit,
   ): Promise<void> => {
-    await migrateDevice(parts, identity);
+    await migrateDevice(deps, identity);
     const stored = await store.readSettings();
-    const maker = await parts.maker;
-    const isErased = (await parts.storage.get(erasedFlagOf(identity))) !== undefined;
-    if (stopsBefore !== stops) return unlock();
-    if (isErased) return enter({ is: "erased", identity, unlock });
+    const maker = await deps.maker;
+    const isErased = (await deps.storage.get(erasedFlagOf(identity))) !== undefined;
+    if (isStopped) return unlock();
+    if (isErased) return enter({ status: "erased", identity, unlock });
     const plaza = checkPlazaUrl(stored.plazaUrl, origin, texts());
     const settings = { ...stored, plazaUrl: plaza.ok ? plaza.value : "" };
     const nara = maker.create(identity, startSettingsOf(settings, villageVisit), {
@@ -227,49 +224,54 @@ export function createNaraRunner(parts: NaraRunnerParts) {
     nara.start();
     // The first view must contain the user data. If loading fails, the state of the storage says so.
     await nara.userData.load();
-    if (stopsBefore !== stops) {
+    if (isStopped) {
       await waitAtMost(clock, stopTimeoutMs, nara.stop());
       return unlock();
     }
     // Deletes replaced souls that nobody wanted back.
     void recentlyReplaced(store, msOf(clock.nowNs()));
     const watches = [
-      nara.watch((delta) => parts.onDelta(delta, nara)),
-      nara.strangers.onChange(parts.onState),
-      nara.outbox.onChange(parts.onState),
+      nara.watch((delta) => onDelta(delta, nara)),
+      nara.strangers.onChange(onState),
       cookie.follow(nara),
     ];
     const stopWatching = (): void => {
       for (const cancel of watches) cancel();
     };
-    enter({ is: "running", identity, nara, settings, villageVisit, stopWatching, unlock });
-    if (memories !== undefined) void importEvents(memories, nara, () => isRunning(nara), texts());
+    enter({ status: "running", identity, nara, settings, villageVisit, stopWatching, unlock });
+    if (memories !== undefined) void nara.importEvents(memories);
   };
 
   const startSettingsOf = (settings: Settings, villageVisit: VillageVisit | undefined) => {
-    const village = villageVisit?.village ?? villageOf(parts.workerName);
-    return { ...startSettings(settings, origin, parts.deviceGib, village), invitedBy };
+    const village = villageVisit?.village ?? villageOf(deps.workerName);
+    return { ...startSettings(settings, origin, deps.deviceGib, village), invitedBy };
   };
 
   const copyOf = async ({ identity, nara, villageVisit }: Running): Promise<NaraCopy> => ({
     naraId: identity.id,
     life: nara.life(),
-    memories: villageVisit?.memories ?? (await exportEvents(nara.memories(), clock)),
+    memories: villageVisit?.memories ?? (await exportMemories(nara)),
   });
 
-  const isRunning = (nara: HostedNara): boolean => phase.is === "running" && phase.nara === nara;
+  /** Makes work that needs a running nara refuse in all other phases. */
+  const whileRunning =
+    <Args extends readonly unknown[]>(
+      work: (old: Running, ...args: Args) => Promise<Outcome<void>>,
+    ) =>
+    async (...args: Args): Promise<Outcome<void>> =>
+      phase.status === "running" ? work(phase, ...args) : refuse(whyNoNara(phase, texts()));
 
   /** The lock stays taken. Otherwise another host of this browser would run the nara again. */
   const leaveToOtherDevice = async (nara: HostedNara): Promise<void> => {
     const old = phase;
-    if (old.is !== "running" || old.nara !== nara) return;
+    if (old.status !== "running" || old.nara !== nara) return;
     const { identity, unlock } = old;
     const continuation = await copyOf(old);
-    if (!isRunning(nara)) return;
+    if (isStopped) return;
     old.stopWatching();
     const { state, isEnabled } = nara.view().sync;
     const isSyncOff = !isEnabled || state === "unsupported";
-    enter({ is: "on-other-device", identity, isSyncOff, continuation, unlock });
+    enter({ status: "on-other-device", identity, isSyncOff, continuation, unlock });
     // The device may have been offline until now. The other one pulls when it gets its tunnel back.
     if (state === "syncing" || state === "offline")
       await waitAtMost(clock, finalSyncTimeoutMs, nara.syncNow());
@@ -278,87 +280,81 @@ export function createNaraRunner(parts: NaraRunnerParts) {
 
   /** Nothing is deleted yet: the operator may have erased the nara, and replaced naras would be lost too. */
   const noticeErasure = async (nara: HostedNara): Promise<void> => {
-    const [old, stopsBefore] = [phase, stops];
-    if (old.is !== "running" || old.nara !== nara) return;
+    const old = phase;
+    if (old.status !== "running" || old.nara !== nara) return;
     await stopNara(old);
-    await markErased(old, stopsBefore);
-    parts.onState();
+    await markErased(old);
+    onState();
   };
 
-  const markErased = async ({ identity, unlock }: Running, stopsBefore: number): Promise<void> => {
-    await parts.storage.set(erasedFlagOf(identity), true);
-    if (stopsBefore === stops) phase = { is: "erased", identity, unlock };
+  const markErased = async ({ identity, unlock }: Running): Promise<void> => {
+    await deps.storage.set(erasedFlagOf(identity), true);
+    if (!isStopped) phase = { status: "erased", identity, unlock };
     else unlock();
   };
 
-  const erase = async (): Promise<Outcome<void>> => {
-    const [old, stopsBefore] = [phase, stops];
-    if (old.is !== "running") return refuse(whyNoNara(old, texts()));
-    if (old.villageVisit !== undefined || old.nara.serverState() === "disconnected") {
-      const { plaza } = old.nara.view();
-      const block = plaza.state === "offline" ? parseBlockedReason(plaza.reason) : undefined;
-      if (block === undefined) return refuse(texts().host.eraseOffline);
-      const { contact } = block;
-      return refuse(
-        texts().host.eraseBlocked +
-          (contact === undefined ? "" : ` ${texts().host.operatorContact} ${contact}`),
-      );
-    }
+  /** Erases the nara at its server, and then signs out. */
+  const erase = async (old: Running): Promise<Outcome<void>> => {
+    if (old.villageVisit !== undefined || old.nara.serverState() === "disconnected")
+      return refuse(whyNotErased(old.nara, texts()));
     if (old.nara.serverState() === "unsupported") return signOut(true);
     old.stopWatching();
-    phase = { is: "stopped" };
+    phase = { status: "starting" };
     const erased = await old.nara.erase();
     if (!erased.ok) {
       // If only the response was lost, the nara learns of its erasure when it reconnects.
-      await run(old.identity, old.unlock, stopsBefore);
+      await run(old.identity, old.unlock);
       return refuse(texts().host[erased.refusal === "quota" ? "eraseQuota" : "eraseOffline"]);
     }
-    await markErased(old, stopsBefore);
+    await markErased(old);
     return signOut();
   };
 
+  /** Runs the nara here again that another device has taken over. */
   const useHere = async (): Promise<Outcome<void>> => {
     const old = phase;
-    if (old.is === "on-other-device") await run(old.identity, old.unlock, stops, old.continuation);
+    if (old.status === "on-other-device") await run(old.identity, old.unlock, old.continuation);
     return accept(undefined);
   };
 
-  const signOut = async (isErased = phase.is === "erased"): Promise<Outcome<void>> => {
-    const [old, stopsBefore] = [phase, stops];
+  /** Stops the nara, and deletes the cookie and all stored data. */
+  const signOut = async (isErased = phase.status === "erased"): Promise<Outcome<void>> => {
+    const old = phase;
     if (!("unlock" in old)) return refuse(whyNoNara(old, texts()));
     // Only the server can delete the cookie. If it stayed, it would sign the next visitor in.
-    const isCookieHarmless = (await cookie.remove()) || old.is === "erased";
+    const isCookieHarmless = (await cookie.remove()) || old.status === "erased";
     if (!isCookieHarmless) return refuse(texts().host.signOutOffline);
-    if (old.is === "running") {
+    if (old.status === "running") {
       // Pages also cancel the browser's subscription, so a failure only leaves a dead entry at the server.
       await waitAtMost(clock, stopTimeoutMs, old.nara.unsubscribePush());
-      if (stopsBefore === stops) await stopNara(old);
+      if (!isStopped) await stopNara(old);
     }
-    const isCleared = await parts.storage.clear();
+    const isCleared = await deps.storage.clear();
     const result = isCleared ? accept(undefined) : refuse(texts().host.signOutFailed);
-    if (stopsBefore !== stops) return result;
+    if (isStopped) return result;
     if (isCleared) {
       old.unlock();
-      enter({ is: "signed-out", isErased });
-      enter({ is: "no-nara", reason: "requested" });
-    } else await run(old.identity, old.unlock, stopsBefore);
+      enter({ status: "signed-out", isErased });
+      enter({ status: "no-nara", reason: "requested" });
+    } else await run(old.identity, old.unlock);
     return result;
   };
 
-  const goToVillage = async (village: string): Promise<Outcome<void>> => {
-    const stopsBefore = stops;
-    const old = phase;
-    if (old.is !== "running") return refuse(whyNoNara(old, texts()));
+  /**
+   * Brings the nara to the village of a website, or back to its plaza if that is "". Back on its plaza,
+   * it has its earlier memories, and none from the village.
+   */
+  const goToVillage = async (old: Running, village: string): Promise<Outcome<void>> => {
     if (village === (old.villageVisit?.village ?? "")) return accept(undefined);
     if (village !== "" && !isGeneratedName(old.identity.name)) {
       return refuse(texts().host.hiddenName(old.identity.name));
     }
     const { memories } = await copyOf(old);
-    if (stopsBefore !== stops || !isRunning(old.nara)) return refuse(whyNoNara(phase, texts()));
+    if (isStopped) return refuse(whyNoNara(phase, texts()));
     await stopNara(old);
     const [continuation, villageVisit] =
       village === "" ? [{ memories }, undefined] : [{}, { village, memories }];
-    await run(old.identity, old.unlock, stopsBefore, continuation, villageVisit);
+    await run(old.identity, old.unlock, continuation, villageVisit);
     return accept(undefined);
   };
 
@@ -368,7 +364,7 @@ export function createNaraRunner(parts: NaraRunnerParts) {
     continuesElsewhere = false,
   ): Promise<void> => {
     stopWatching();
-    phase = { is: "stopped" };
+    phase = { status: "starting" };
     await waitAtMost(
       clock,
       stopTimeoutMs,
@@ -376,17 +372,18 @@ export function createNaraRunner(parts: NaraRunnerParts) {
     );
   };
 
+  /** Stores another identity and runs it instead. */
   const changeIdentity = async (
     next: Identity,
     { continuation, discardsNewborn }: ChangeIdentityOptions = {},
   ): Promise<Outcome<void>> => {
-    const stopsBefore = stops;
     const old = phase;
-    if (old.is === "stopped" || old.is === "elsewhere") return refuse(whyNoNara(old, texts()));
+    if (old.status === "starting" || old.status === "elsewhere")
+      return refuse(whyNoNara(old, texts()));
     const isSame = "identity" in old && isSameIdentity(next, old.identity);
-    if (isSame && old.is === "running" && continuation === undefined) return accept(undefined);
+    if (isSame && old.status === "running" && continuation === undefined) return accept(undefined);
     if (!("identity" in old) && (await isReadableNow())) {
-      await runStored(stopsBefore);
+      await runStored();
       return refuse(texts().host.storedMeanwhile);
     }
     const keepsLock = "identity" in old && (await hasSameLock(old.identity, next));
@@ -394,10 +391,10 @@ export function createNaraRunner(parts: NaraRunnerParts) {
     if (unlock === undefined) return refuse(texts().host.closeOtherTab(next.name));
     const replaced = isSame || !("identity" in old) ? undefined : old.identity;
     const isDiscarded =
-      old.is === "erased" ||
+      old.status === "erased" ||
       (discardsNewborn &&
-        old.is === "running" &&
-        parts.storage.state() === "working" &&
+        old.status === "running" &&
+        deps.storage.state() === "working" &&
         isEmptyNewborn(old.nara.view()));
     const written = await replaceSoul(
       next,
@@ -408,17 +405,17 @@ export function createNaraRunner(parts: NaraRunnerParts) {
       if (!keepsLock) unlock();
       return written;
     }
-    if (stopsBefore === stops && "identity" in old) {
-      if (old.is === "running") await stopNara(old, isSame);
+    if (!isStopped && "identity" in old) {
+      if (old.status === "running") await stopNara(old, isSame);
       if (!keepsLock) old.unlock();
     }
-    if (old.is === "erased" && !keepsLock) await deleteUserData(parts, old.identity);
+    if (old.status === "erased" && !keepsLock) await deleteUserData(deps, old.identity);
     // The next nara sets its own cookie once it syncs, which also repairs a failure of this request.
-    if (replaced !== undefined || (old.is === "no-nara" && old.reason === "not-found"))
+    if (replaced !== undefined || (old.status === "no-nara" && old.reason === "not-found"))
       void cookie.remove();
     // The server remembers villages by name, and a renamed nara wants to stay in its own.
     invitedBy = replaced?.name ?? invitedBy;
-    await run(next, unlock, stopsBefore, continuation);
+    await run(next, unlock, continuation);
     return accept(undefined);
   };
 
@@ -446,35 +443,43 @@ export function createNaraRunner(parts: NaraRunnerParts) {
     return read.is === "kept" && identityOf(read.kept).ok;
   };
 
-  const restart = async (): Promise<void> => {
-    const [old, stopsBefore] = [phase, stops];
-    if (old.is !== "running") return;
+  /** Starts the nara again, without its memories. */
+  const restart = async (old: Running): Promise<Outcome<void>> => {
     await stopNara(old);
-    await run(old.identity, old.unlock, stopsBefore, {}, old.villageVisit);
+    return accept(await run(old.identity, old.unlock, {}, old.villageVisit));
   };
 
-  const changeSetting = async ({ setting, value }: SettingChange): Promise<Outcome<void>> => {
-    const stopsBefore = stops;
-    const old = phase;
-    if (old.is !== "running") return refuse(whyNoNara(old, texts()));
+  /** Stores a setting and applies it to the running nara. */
+  const changeSetting = async (old: Running, { setting, value }: SettingChange) => {
     const settings: Settings = { ...old.settings, [setting]: value };
     const plaza = checkPlazaUrl(settings.plazaUrl, origin, texts());
     if (!plaza.ok) return plaza;
     const apply = howToApply[setting];
     if (apply === "restart" && value === old.settings[setting]) return accept(undefined);
     await store.writeSettings(settings);
-    if (stopsBefore !== stops) return accept(undefined);
-    if (apply === "restart") {
-      await restart();
-      return accept(undefined);
-    }
+    if (isStopped) return accept(undefined);
+    if (apply === "restart") return restart(old);
     apply(old.nara, startSettingsOf(settings, old.villageVisit));
     enter({ ...old, settings });
     return accept(undefined);
   };
 
   return {
-    state: (): HostState => stateOf(phase, parts.storage.state(), restoredId),
+    state(): HostState {
+      if (!("identity" in phase)) return phase;
+      const { name, id } = phase.identity;
+      if (phase.status === "on-other-device")
+        return { status: phase.status, name, isSyncOff: phase.isSyncOff };
+      if (phase.status !== "running") return { status: phase.status, name };
+      return {
+        status: "running",
+        view: phase.nara.view(),
+        settings: phase.settings,
+        storage: deps.storage.state(),
+        isRestored: id === restoredId,
+        village: phase.villageVisit?.village ?? "",
+      };
+    },
 
     /**
      * Starts the stored nara if it was not started yet. If none is stored, it tries the recovery cookie,
@@ -482,23 +487,26 @@ export function createNaraRunner(parts: NaraRunnerParts) {
      * If the copy is of this nara, the nara continues with its life and memories.
      */
     start: (hello: StartingHello) => {
-      if (isStarted) return;
-      isStarted = true;
+      if (startedBy !== undefined) return;
+      startedBy = hello;
       origin = hello.origin;
       invitedBy = inviterIn(hello.invitation);
-      const stopsBefore = stops;
-      void queue.run(() => restoreAndRun(hello, stopsBefore));
+      void queue.run(async () => {
+        if (startedBy !== hello) return;
+        isStopped = false;
+        await restoreAndRun(hello);
+      });
     },
 
     /** Says chau before it returns, because the worker may end now. Then disconnects and unlocks. */
     stop: async (): Promise<void> => {
       const old = phase;
-      phase = { is: "stopped" };
-      isStarted = false;
-      stops += 1;
-      if (old.is === "elsewhere") old.stopWaiting();
-      if (old.is === "on-other-device" || old.is === "erased") old.unlock();
-      if (old.is !== "running") return;
+      phase = { status: "starting" };
+      startedBy = undefined;
+      isStopped = true;
+      if (old.status === "elsewhere") old.stopWaiting();
+      if (old.status === "on-other-device" || old.status === "erased") old.unlock();
+      if (old.status !== "running") return;
       old.stopWatching();
       const stopping = old.nara.stop();
       await queue.run(async () => {
@@ -509,69 +517,43 @@ export function createNaraRunner(parts: NaraRunnerParts) {
 
     /** The nara that runs here. The refusal says why there is none. */
     nara: (): Outcome<HostedNara> =>
-      phase.is === "running" ? accept(phase.nara) : refuse(whyNoNara(phase, texts())),
+      phase.status === "running" ? accept(phase.nara) : refuse(whyNoNara(phase, texts())),
     /** The identity of the nara that runs here or in another host. The refusal says why there is none. */
     identity: (): Outcome<Identity> =>
       "identity" in phase ? accept(phase.identity) : refuse(whyNoNara(phase, texts())),
-    isRunning,
-    /** Runs the work after all earlier work. Undefined if it threw an error, which is in the log. */
-    inTurn: queue.run,
-    /**
-     * Stores another identity and runs it instead. With a `continuation`, the nara goes on with its
-     * settings, life and memories. Call it inside `inTurn` only.
-     */
-    changeIdentity,
-    /** Runs the nara here again that another device has taken over. Call it inside `inTurn` only. */
-    useHere,
-    /** Stops the nara, and deletes the cookie and all stored data. Call it inside `inTurn` only. */
-    signOut: (): Promise<Outcome<void>> => signOut(),
-    /** Erases the nara at its server, and then signs out. Call it inside `inTurn` only. */
-    erase,
-    /**
-     * Brings the nara to the village of a website, or back to its plaza if that is "". Back on its plaza,
-     * it has its earlier memories, and none from the village. Call it inside `inTurn` only.
-     */
-    goToVillage,
     /** With it, another host continues the nara. Undefined if it does not run here. */
     copy: async (): Promise<NaraCopy | undefined> =>
-      phase.is === "running" ? copyOf(phase) : undefined,
-    /** Starts the nara again, without its memories. Call it inside `inTurn` only. */
-    restart,
-    /** Stores a setting and applies it to the running nara. Call it inside `inTurn` only. */
-    changeSetting,
+      phase.status === "running" ? copyOf(phase) : undefined,
+    /** Resolves when all work that is in the queue now has ended. */
+    settled: () => queue.run(async () => {}),
+    /** Adds work to the serial queue. The members below may be called only from such work. */
+    enqueue: queue.run,
+    changeIdentity,
+    useHere,
+    signOut,
+    erase: whileRunning(erase),
+    goToVillage: whileRunning(goToVillage),
+    restart: whileRunning(restart),
+    changeSetting: whileRunning(changeSetting),
   };
 }
 
-function whyNoNara(phase: Phase, { host }: Texts): string {
-  if (phase.is === "elsewhere") return host.useOtherTab(phase.identity.name);
-  if (phase.is === "on-other-device") return host.onOtherDevice(phase.identity.name);
-  return phase.is === "stopped" || phase.is === "signed-out" ? host.starting : host.noNara;
+async function exportMemories(nara: HostedNara): Promise<Blob> {
+  const exported = await nara.exportEvents();
+  return exported.ok ? exported.value.dump : new Blob();
 }
 
-function stateOf(phase: Phase, storage: StorageState, restoredId: string | undefined): HostState {
-  switch (phase.is) {
-    case "stopped":
-      return { status: "starting" };
-    case "no-nara":
-      return { status: "no-nara", reason: phase.reason };
-    case "signed-out":
-      return { status: "signed-out", isErased: phase.isErased };
-    case "soul-unreadable":
-      return { status: "soul-unreadable", stored: phase.stored, why: phase.why };
-    case "erased":
-    case "elsewhere":
-      return { status: phase.is, name: phase.identity.name };
-    case "on-other-device":
-      return { status: "on-other-device", name: phase.identity.name, isSyncOff: phase.isSyncOff };
-    case "running":
-      return {
-        status: "running",
-        outbox: phase.nara.outbox.postcards(),
-        view: phase.nara.view(),
-        settings: phase.settings,
-        storage,
-        isRestored: phase.identity.id === restoredId,
-        village: phase.villageVisit?.village ?? "",
-      };
-  }
+/** Why the server cannot be reached for an erasure. The operator may have blocked this nara. */
+function whyNotErased(nara: HostedNara, { host }: Texts): string {
+  const { plaza } = nara.view();
+  const block = plaza.state === "offline" ? parseBlockedReason(plaza.reason) : undefined;
+  if (block === undefined) return host.eraseOffline;
+  if (block.contact === undefined) return host.eraseBlocked;
+  return `${host.eraseBlocked} ${host.operatorContact} ${block.contact}`;
+}
+
+function whyNoNara(phase: Phase, { host }: Texts): string {
+  if (phase.status === "elsewhere") return host.useOtherTab(phase.identity.name);
+  if (phase.status === "on-other-device") return host.onOtherDevice(phase.identity.name);
+  return phase.status === "starting" || phase.status === "signed-out" ? host.starting : host.noNara;
 }

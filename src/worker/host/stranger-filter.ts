@@ -26,12 +26,13 @@ import type {
   TimelineEntry,
 } from "../../nara/view/view.ts";
 import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
+import type { PageView } from "../hosted-nara/hosted-nara.ts";
 import type { Strangers } from "../hosted-nara/strangers.ts";
 import type { CommandName, CommandResults } from "./commands.ts";
 
 type Rules = Omit<Strangers, "onChange">;
 
-export function filterView(view: NaraView, strangers: Rules): NaraView {
+export function filterView<View extends NaraView>(view: View, strangers: Rules): View {
   const { neighbours, drops, ...parts } = view;
   return {
     ...view,
@@ -57,7 +58,7 @@ export function filterResult(command: string, result: unknown, strangers: Rules)
 }
 
 /** The parts that are the same in a view and in a delta. */
-type WholeParts = Omit<NaraViewDelta, "neighbours" | "drops">;
+type WholeParts = Partial<Omit<PageView, "neighbours" | "drops">>;
 
 function filterParts(parts: WholeParts, strangers: Rules): WholeParts {
   const { postcards } = parts;
@@ -85,6 +86,7 @@ type UnfilteredPart =
   | "games"
   | "memory"
   | "notifications"
+  | "outbox"
   | "plant"
   | "plaza"
   | "preferences"

@@ -52,20 +52,17 @@ export function createBrowserMachine(scope: BrowserScope): HostInfo {
 }
 
 /** Averages over a minute for how much of the time the event loop was busy. */
-export function createLoadMeter(): {
-  /** @param lateMs delay of a tick. */
-  record(lateMs: number): void;
-  /** 0–1; undefined before the first tick. */
-  load(): number | undefined;
-} {
+export function createLoadMeter() {
   let load: number | undefined;
   const weight = 1 - Math.exp(-tickMs / windowMs);
   return {
-    record(lateMs) {
+    /** @param lateMs the delay of a tick */
+    record(lateMs: number): void {
       if (lateMs > suspendedMs) return;
       const busy = Math.min(1, Math.max(0, lateMs / fullLoadMs));
       load = load === undefined ? busy : load + weight * (busy - load);
     },
+    /** From 0 to 1; undefined before the first tick. */
     load: () => load,
   };
 }

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { evidencePayload, type SocialPayload } from "../../nara/events/social.ts";
 import { newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
-import { eventsAboutItself, fetchPlazaOfConfig } from "./browser-nara.ts";
+import { fetchPlazaOfConfig } from "./browser-nara.ts";
+import { eventsAboutItself } from "./event-files.ts";
 
 test("a guest that its reader keeps remembers what it said about itself, and nothing about other readers", () => {
   const social = (emitter: string, payload: Partial<SocialPayload>): SyncEvent =>
@@ -9,7 +10,7 @@ test("a guest that its reader keeps remembers what it said about itself, and not
   const own = social("alice", evidencePayload("alice"));
   const tease = { type: "tease", actor: "alice", target: "bob", reason: "random" };
   const events = [own, social("alice", tease), social("bob", evidencePayload("bob"))];
-  expect(eventsAboutItself({ name: "alice", memories: () => events })).toEqual([own]);
+  expect(eventsAboutItself("alice", events)).toEqual([own]);
 });
 
 const url = new URL("https://pages.example/nara/config.json");

@@ -5,12 +5,11 @@ import { chooseCrypto } from "../../adapters/crypto/web-crypto.ts";
 import { connectToServer, subscribingAfter } from "../../adapters/server-connection.ts";
 import type { ServerTime } from "../../adapters/server-time.ts";
 import { accept, errorMessage, type Outcome, refuse } from "../../nara/base/outcome.ts";
-import type { Cancel, Clock, Log, Plaza, PlazaLink, Ports } from "../../nara/base/ports.ts";
+import type { Clock, Log, Plaza, PlazaLink, Ports } from "../../nara/base/ports.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import { noServer } from "../../nara/base/server-api.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
-import { mentionsOf, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { unknownHost } from "../../nara/identity/host.ts";
 import { createNara, type Nara } from "../../nara/nara.ts";
 import { createNaraWebApi } from "../../nara/nara-web-api.ts";
@@ -19,10 +18,11 @@ import { updateChannel } from "../base/worker-names.ts";
 import { createValuesInMemory } from "../storage/database.ts";
 import type { HostStorage } from "../storage/storage.ts";
 import { createBrowserMachine } from "./browser-machine.ts";
-import type { HostedNara, NaraMaker } from "./hosted-nara.ts";
-import { createOutbox } from "./outbox.ts";
+import { eventFilesService } from "./event-files.ts";
+import type { DeviceNara, HostedNara, NaraMaker } from "./hosted-nara.ts";
+import { outboxService } from "./outbox.ts";
 import { identifyStrangers, type PolicyTracker } from "./strangers.ts";
-import { createVisits, isConnected, keepClout } from "./visits.ts";
+import { isConnected, visitsService } from "./visits.ts";
 
 /** If the server tells its time later and the clock was wrong, the nara starts again (host.ts). */
 const maxWaitForTimeMs = 300;
@@ -69,6 +69,10 @@ export async function createNaraMaker(
         waitAtMost(shared.clock, maxSilentForTimeMs, time.known),
       );
       const { plaza, ...reachability } = watchReachability(timedPlaza, shared.clock);
+      const reachesOthers = (): Promise<boolean> => reachability.reachesOthers(nara);
+      // The browser stores nothing about other readers.
+      const serviceValues = isOnWebsite ? createValuesInMemory() : values;
+      const visits = visitsService(serviceValues);
       const nara = createNara({
         identity,
         texts,
@@ -81,7 +85,13 @@ export async function createNaraMaker(
         // Checkpoints are kept for a long time, and most pages are soon closed.
         checkpointSchedule: "when-asked",
         ports: { ...shared, crypto, ...connection, plaza },
-      });
+        extraServices: [
+          visits,
+          outboxService(serviceValues, reachesOthers),
+          eventFilesService(shared.clock, isOnWebsite),
+        ],
+      }) as DeviceNara;
+      nara.runtime.apiOf(visits).record(nara);
       // Two devices displace each other's tunnels until they agree on the plaza which of them stops.
       connection.mesh.onChange(() => {
         if (connection.mesh.isDisplaced()) nara.runtime.reconnectPlazaNow();
@@ -91,18 +101,10 @@ export async function createNaraMaker(
       const setPublicWebApi = (isPublic: boolean): void =>
         nara.setWebApi(isPublic ? createNaraWebApi : undefined);
       setPublicWebApi(settings.publicWebApi);
-      // The browser stores nothing about other readers.
-      const kept = { nara, identity, clock: shared.clock };
-      const notes = isOnWebsite ? createValuesInMemory() : values;
-      const visits = createVisits({ ...kept, values: notes });
-      const reachesOthers = () => reachability.reachesOthers(nara);
-      const outbox = createOutbox({ ...kept, texts, values: notes, reachesOthers });
       // The relay refuses a nara with a wrong time.
       const stopFollowingTime = time.onChange(connection.mesh.reconnectNow);
-      let stopWatching: Cancel = () => {};
+      const stopWatching = nara.watch(({ plaza }) => plaza?.state === "open" && void time.check());
       const endWith = <Result>(stopped: Promise<Result>): Promise<Result> => {
-        visits.stop();
-        outbox.stop();
         stopFollowingTime();
         stopWatching();
         return stopped.finally(connection.mesh.stop);
@@ -116,21 +118,11 @@ export async function createNaraMaker(
       };
       return {
         ...nara,
-        ...(isOnWebsite && { memories: () => eventsAboutItself(nara) }),
         commands: nara.runtime.commands,
         userData: nara.runtime.userData,
         strangers: identifyStrangers(nara, policy),
         setPublicWebApi,
-        visits,
-        outbox,
         reachesOthers,
-        start() {
-          nara.start();
-          stopWatching = nara.watch((delta) => delta.plaza?.state === "open" && void time.check());
-          visits.start();
-          outbox.start();
-          void keepClout({ ...kept, values: notes });
-        },
         serverState: server.state,
         erase: () => endWith(erase()),
         stop: () => endWith(nara.stop()),
@@ -166,7 +158,8 @@ function watchReachability(plaza: Plaza, clock: Pick<Clock, "after">) {
       },
     } satisfies Plaza,
     async reachesOthers(nara: Pick<Nara, "view">): Promise<boolean> {
-      if (nara.view().plaza.state !== "open" || link?.ping === undefined) return isConnected(nara);
+      const view = nara.view();
+      if (view.plaza.state !== "open" || link?.ping === undefined) return isConnected(view);
       let hasAnswered = false;
       const answered = link.ping().then(() => {
         hasAnswered = true;
@@ -176,19 +169,6 @@ function watchReachability(plaza: Plaza, clock: Pick<Clock, "after">) {
     },
   };
 }
-
-/**
- * What a guest may take along when it leaves the village of a website.
- *
- * All other events would tell naras elsewhere who reads the website.
- */
-export const eventsAboutItself = ({
-  name,
-  memories,
-}: Pick<Nara, "name" | "memories">): readonly SyncEvent[] =>
-  memories().filter(
-    (event) => event.emitter === name && mentionsOf(event).every((other) => other === name),
-  );
 
 const config = v.object({ plaza: v.string() });
 /** The nara starts only after this request. */

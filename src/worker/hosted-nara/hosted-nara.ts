@@ -9,27 +9,37 @@ import { type Texts, withDetail } from "../../nara/base/texts.ts";
 import type { MemoryProfile } from "../../nara/identity/host.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { Nara, NaraParts } from "../../nara/nara.ts";
+import type { CommandsOf, ViewsOf } from "../../nara/runtime/service-api.ts";
+import type { NaraView } from "../../nara/view/view-parts.ts";
 import { hasServer } from "../base/own-server.ts";
 import { chosenMemory, type SettingName, type Settings } from "../storage/settings.ts";
-import type { Outbox } from "./outbox.ts";
+import type { eventFilesService } from "./event-files.ts";
+import type { outboxService } from "./outbox.ts";
 import type { Strangers } from "./strangers.ts";
-import type { Visits } from "./visits.ts";
+import type { visitsService } from "./visits.ts";
+
+/** The services that only a nara in a browser has, because they use its files or its database. */
+type DeviceService = ReturnType<
+  typeof eventFilesService | typeof outboxService | typeof visitsService
+>;
+export type DeviceCommands = CommandsOf<DeviceService>;
+/** The view of a nara in a browser. */
+export type PageView = NaraView & ViewsOf<DeviceService>;
+export type DeviceNara = Omit<Nara, "view"> & { view(): PageView } & DeviceCommands;
 
 type MethodsUsedByHost =
   | ("start" | "stop" | "view" | "watch")
   | ("syncNow" | "addCookieKey" | "unsubscribePush")
   | ("stopWithoutChau" | "life")
   | ("setMemory" | "setTransport")
-  | ("memories" | "remember" | "importUserData");
+  | ("exportEvents" | "importEvents" | "importUserData");
 
-export interface HostedNara extends Pick<Nara, MethodsUsedByHost> {
+export interface HostedNara extends Pick<DeviceNara, MethodsUsedByHost> {
   readonly commands: Nara["runtime"]["commands"];
   readonly userData: Pick<Nara["runtime"]["userData"], "load">;
   readonly strangers: Strangers;
   /** Switches the public web API on or off. */
   setPublicWebApi(isPublic: boolean): void;
-  readonly visits: Pick<Visits, "last">;
-  readonly outbox: Omit<Outbox, "start" | "stop">;
   /** Pings the plaza, because a connection can die without notice. */
   reachesOthers(): Promise<boolean>;
   /**

@@ -3,55 +3,38 @@ import { createListeners } from "../../nara/base/listeners.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import { alwaysEnglish } from "../../nara/base/texts.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
-import type { NaraViewDelta } from "../../nara/view/view-parts.ts";
-import { sampleView } from "../../ui/testing/sample-view.ts";
 import { createMemoryValues } from "../testing/memory-values.ts";
-import { createOutbox } from "./outbox.ts";
+import { outboxService } from "./outbox.ts";
 
 /** A nara whose connection and neighbours a test can change. */
 function openPage(clock = createVirtualClock(), values = createMemoryValues(), id = "id") {
   const sent: string[] = [];
   const world = { isConnected: false, answer: "comes home" as "comes home" | "none" | "refusal" };
-  const sample = sampleView(3, 1e12);
-  const postcards = () => ({
-    ...sample.postcards,
-    underWay: [],
-    home: (world.answer === "none" ? [] : sent).map((message) => ({
-      id: message,
-      message,
-      sentAtMs: 0,
-      homeAtMs: 0,
-      hops: [],
-    })),
-  });
-  const changes = createListeners<NaraViewDelta>();
-  const nara = {
-    view: () => ({ ...sample, postcards: postcards() }),
-    watch: changes.add,
-    async sendPostcard(message: string) {
+  const changes = createListeners<void>();
+  const postcards = {
+    onChange: changes.add,
+    progressOf: () => (world.answer === "none" ? "lost" : "home"),
+    async send(message: string) {
       if (world.answer === "refusal") return refuse("nobody is here");
       sent.push(message);
-      return accept(message);
+      return accept({ id: message });
     },
   };
-  const reachesOthers = async () => world.isConnected;
-  const outbox = createOutbox({
-    nara,
-    identity: { id },
-    values,
+  const nara = {
+    me: { id },
     clock,
+    after: clock.after,
     texts: alwaysEnglish,
-    reachesOthers,
-  });
-  outbox.start();
-  return {
-    outbox,
-    sent,
-    world,
-    clock,
-    values,
-    notify: () => changes.notify({ postcards: postcards() }),
+    settings: { manners: { readOnly: false } },
+    plazaIsOpen: () => false,
+    onPlazaOpen() {},
+    viewChanged() {},
   };
+  const service = outboxService(values, async () => world.isConnected);
+  const { start, stop, views, commands } = service.setup(nara as never, { postcards } as never);
+  start();
+  const outbox = { stop, send: commands.queuePostcard.run, postcards: views.outbox };
+  return { outbox, sent, world, clock, values, notify: changes.notify };
 }
 
 test("postcards wait for a connection and for neighbours, and are sent once each, also after a restart", async () => {
@@ -88,7 +71,7 @@ test("after a rename, unsent postcards are kept, but only the person sends them"
   await first.clock.advance(60_000);
   expect([other.sent, other.outbox.postcards()]).toEqual([
     [],
-    [{ message: "one", state: "failed" }],
+    [{ id: "one", message: "one", state: "failed" }],
   ]);
 });
 

@@ -1,195 +1,165 @@
 /**
- * Keeps each postcard of the person until it is home, also when the page is closed.
+ * The service that stores each of the user's postcards until it is home, also when the page is closed.
  *
  * | state | meaning | what follows |
  * |---|---|---|
  * | waiting | no nara has taken it | `travelling` when others can be reached |
  * | travelling | the nara sends it, or has sent it | it comes home and is deleted. If it is refused, it waits again, a few times. Otherwise `failed` |
- * | failed | it was refused, or has not come home | the person sends it again or deletes it. It is deleted if it still comes home |
+ * | failed | it was refused, or has not come home | the user sends it again or deletes it. It is deleted if it still comes home |
  *
- * A postcard that may have arrived is never sent again without the person.
+ * A postcard that may have arrived is never sent again without the user.
  */
 
 import * as v from "valibot";
-import { createListeners } from "../../nara/base/listeners.ts";
-import { msOf } from "../../nara/base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
-import type { Cancel, Clock } from "../../nara/base/ports.ts";
-import { backoffMs } from "../../nara/base/retry.ts";
-import type { CurrentTexts } from "../../nara/base/texts.ts";
+import { backoffMs, sleep } from "../../nara/base/retry.ts";
 import { cleanText, whyInvalidMessage } from "../../nara/codec/written-text.ts";
-import type { Identity } from "../../nara/identity/identity.ts";
-import type { Nara } from "../../nara/nara.ts";
+import { builtInService } from "../../nara/runtime/service.ts";
+import { command, shortText } from "../../nara/runtime/service-api.ts";
+import { postcardsService } from "../../nara/services/postcards/postcards.ts";
 import type { KeyValues } from "../storage/database.ts";
+import { outboxKey, storedOutbox } from "../storage/storage.ts";
 
-export interface KeptPostcard {
-  /** No two kept postcards have the same message. */
+export interface QueuedPostcard {
+  /** It is unique within the outbox. */
   readonly message: string;
   readonly state: "waiting" | "travelling" | "failed";
-  /** Why no nara has taken it, for people. */
+  /** Why no nara has taken it, for the user. */
   readonly refusal?: string;
-  /** Its id, once it has left. */
-  readonly id?: string;
+  /** The id of the postcard, once it has left. */
+  readonly cardId?: string;
 }
 
-export interface OutboxParts {
-  readonly nara: Pick<Nara, "view" | "watch" | "sendPostcard">;
-  readonly identity: Pick<Identity, "id">;
-  readonly texts: CurrentTexts;
-  readonly values: KeyValues;
-  readonly clock: Pick<Clock, "after" | "nowNs">;
-  reachesOthers(): Promise<boolean>;
-}
-
-export const outboxKey = "unsent postcards";
-const maxKept = 10;
-const offlinePauseMs = 3000;
+const maxQueued = 10;
+const offlineDelayMs = 3000;
 /** A nara says hey_there within five seconds. Before that, the last carrier would not find the way home. */
 const introductionMs = 6000;
 /** A nara that has just started or woken up needs up to a minute until others know it. */
 const backoff = { firstMs: 2000, maxMs: 30_000, maxRetries: 5 };
 
-const unsentPostcards = v.object({
-  /** Id of the nara that wrote them. */
-  naraId: v.string(),
-  /** Those that wait. */
-  messages: v.array(v.string()),
-  /** All others. They cannot come home after a restart. */
-  left: v.optional(v.array(v.string()), []),
-});
+export const outboxService = (values: KeyValues, reachesOthers: () => Promise<boolean>) =>
+  builtInService({
+    name: "outbox",
+    needs: { postcards: postcardsService },
+    setup(nara, { postcards }) {
+      const { clock, settings, texts } = nara;
+      let queue: readonly QueuedPostcard[] = [];
+      let isSending = false;
+      let isStopped = false;
+      let plazaOpenedAtMs = 0;
 
-/** Joins two stored outboxes. The user decides whether to send the postcards of the second one. */
-export function mergeStoredOutboxes(first: unknown, second: unknown): unknown {
-  const [a, b] = [v.safeParse(unsentPostcards, first), v.safeParse(unsentPostcards, second)];
-  if (!a.success || !b.success) return a.success ? first : second;
-  const left = new Set([...a.output.left, ...b.output.left, ...b.output.messages]);
-  return { ...a.output, left: [...left].filter((text) => !a.output.messages.includes(text)) };
-}
+      const firstWaiting = () => queue.find(({ state }) => state === "waiting");
+      const without = (message: string) => queue.filter((card) => card.message !== message);
+      const isIntroduced = (): boolean =>
+        !nara.plazaIsOpen() || clock.monotonicMs() - plazaOpenedAtMs >= introductionMs;
 
-export type Outbox = ReturnType<typeof createOutbox>;
+      const store = (next: readonly QueuedPostcard[]): void => {
+        if (isStopped) return;
+        queue = next;
+        const messages = next.filter(({ state }) => state === "waiting").map(messageOf);
+        const left = next.filter(({ state }) => state !== "waiting").map(messageOf);
+        // If the storage fails, the postcards stay in memory.
+        values.set(outboxKey, { naraId: nara.me.id, messages, left }).catch(() => {});
+        nara.viewChanged();
+      };
+      const update = (next: QueuedPostcard): void =>
+        store(queue.map((card) => (card.message === next.message ? next : card)));
 
-export function createOutbox(parts: OutboxParts) {
-  const { nara, identity, values, clock, texts } = parts;
-  const changes = createListeners<void>();
-  let kept: readonly KeptPostcard[] = [];
-  let life: "idle" | "sending" | "stopped" = "idle";
-  let loaded = Promise.resolve();
-  let stopWatching: Cancel = () => {};
-  let cancelPause: Cancel = () => {};
+      const load = async (): Promise<void> => {
+        const stored = await values.get(outboxKey).catch(() => undefined);
+        if (!v.is(storedOutbox, stored)) return;
+        const { naraId, left = [], messages } = stored;
+        if (left.length + messages.length === 0) return;
+        // The texts belong to the user, who decides whether another nara sends them.
+        const state = naraId === nara.me.id ? "waiting" : "failed";
+        store([
+          ...left.map((message) => ({ message, state: "failed" }) as const),
+          ...messages.map((message) => ({ message, state }) as const),
+        ]);
+      };
+      const loaded = load();
 
-  const firstWaiting = () => kept.find(({ state }) => state === "waiting");
-  const isIntroduced = (): boolean => {
-    const { plaza } = nara.view();
-    return plaza.state !== "open" || msOf(clock.nowNs()) - plaza.sinceMs >= introductionMs;
-  };
-  const isStopped = (): boolean => life === "stopped";
+      const followJourneys = (): void => {
+        for (const { message, state, cardId } of queue) {
+          if (cardId === undefined) continue;
+          const progress = postcards.progressOf(cardId);
+          if (progress === "home") store(without(message));
+          else if (state === "travelling" && progress === "lost")
+            update({ message, cardId, state: "failed" });
+        }
+      };
 
-  const keep = (next: readonly KeptPostcard[]): void => {
-    if (isStopped()) return;
-    kept = next;
-    const messages = next.filter(({ state }) => state === "waiting").map((one) => one.message);
-    const left = next.filter(({ state }) => state !== "waiting").map((one) => one.message);
-    // If the storage fails, the postcards are kept in memory.
-    values.set(outboxKey, { naraId: identity.id, messages, left }).catch(() => {});
-    changes.notify();
-  };
-  const update = (next: KeptPostcard): void =>
-    keep(kept.map((one) => (one.message === next.message ? next : one)));
-  const without = (message: string) => kept.filter((one) => one.message !== message);
+      /** Sends one postcard after the other until none waits. */
+      const sendWaiting = async (): Promise<void> => {
+        if (isSending) return;
+        isSending = true;
+        let retries = 0;
+        while (firstWaiting() !== undefined) {
+          const isConnected = isIntroduced() && (await reachesOthers());
+          if (isStopped) return;
+          const message = firstWaiting()?.message;
+          if (!isConnected || message === undefined) {
+            retries = 0;
+            await sleep(nara, offlineDelayMs);
+            continue;
+          }
+          update({ message, state: "travelling" });
+          const sent = settings.manners.readOnly
+            ? refuse(texts().refusals.readOnly)
+            : await postcards.send(message, texts());
+          if (isStopped) return;
+          if (sent.ok) update({ message, state: "travelling", cardId: sent.value.id });
+          else if (retries === backoff.maxRetries)
+            update({ message, state: "failed", refusal: sent.refusal });
+          else {
+            update({ message, state: "waiting" });
+            await sleep(nara, backoffMs(backoff, retries++));
+            continue;
+          }
+          retries = 0;
+          followJourneys();
+        }
+        isSending = false;
+      };
 
-  const load = async (): Promise<void> => {
-    const parsed = v.safeParse(unsentPostcards, await values.get(outboxKey).catch(() => undefined));
-    if (!parsed.success) return;
-    const { naraId, left, messages } = parsed.output;
-    if (left.length + messages.length === 0) return;
-    // The texts belong to the person, who decides whether another nara sends them.
-    const state = naraId === identity.id ? "waiting" : "failed";
-    keep([
-      ...left.map((message) => ({ message, state: "failed" }) as const),
-      ...messages.map((message) => ({ message, state }) as const),
-    ]);
-    void sendWaiting();
-  };
+      const enqueue = async (text: string): Promise<Outcome<void>> => {
+        if (settings.manners.readOnly) return refuse(texts().refusals.readOnly);
+        const message = cleanText(text).trim();
+        const error = whyInvalidMessage(message, texts());
+        if (error !== undefined) return refuse(error);
+        await loaded;
+        if (isStopped) return refuse(texts().refusals.notSent);
+        const others = without(message);
+        if (others.length >= maxQueued) return refuse(texts().host.outboxFull(maxQueued));
+        if (!queue.some((card) => card.message === message && card.state !== "failed")) {
+          store([...others, { message, state: "waiting" }]);
+          void sendWaiting();
+        }
+        return accept(undefined);
+      };
+      const discard = (message: string): Outcome<void> => accept(store(without(message)));
 
-  const followJourneys = (): void => {
-    for (const { message, state, id } of kept) {
-      if (id === undefined) continue;
-      const { home, underWay } = nara.view().postcards;
-      const card = underWay.find((one) => one.id === id);
-      const isOnItsWay = card && !card.isLost && (card.takenBy !== "" || card.seenBy.length > 0);
-      if (home.some((one) => one.id === id)) keep(without(message));
-      else if (state === "travelling" && !isOnItsWay) update({ message, id, state: "failed" });
-    }
-  };
+      postcards.onChange(followJourneys);
+      nara.onPlazaOpen(() => {
+        plazaOpenedAtMs = clock.monotonicMs();
+      });
 
-  const pause = (ms: number): Promise<void> =>
-    new Promise((resolve) => {
-      if (!isStopped()) cancelPause = clock.after(ms, resolve);
-    });
-
-  /** Sends one postcard after the other until none waits. */
-  const sendWaiting = async (): Promise<void> => {
-    if (life !== "idle") return;
-    life = "sending";
-    let refusals = 0;
-    while (firstWaiting() !== undefined) {
-      const reachesOthers = isIntroduced() && (await parts.reachesOthers());
-      if (isStopped()) return;
-      const message = firstWaiting()?.message;
-      if (!reachesOthers || message === undefined) {
-        refusals = 0;
-        await pause(offlinePauseMs);
-        continue;
-      }
-      update({ message, state: "travelling" });
-      const sent = await nara.sendPostcard(message);
-      if (isStopped()) return;
-      const pauseMs =
-        sent.ok || refusals === backoff.maxRetries ? undefined : backoffMs(backoff, refusals);
-      refusals = pauseMs === undefined ? 0 : refusals + 1;
-      if (sent.ok) {
-        update({ message, state: "travelling", id: sent.value });
-        followJourneys();
-      } else if (pauseMs === undefined) {
-        update({ message, state: "failed", refusal: sent.refusal });
-      } else {
-        update({ message, state: "waiting" });
-        await pause(pauseMs);
-      }
-    }
-    life = "idle";
-  };
-
-  return {
-    /** Sends postcards that were written earlier, as soon as possible. */
-    start(): void {
-      // Later, so that all who watch get this change before those that follow from it.
-      stopWatching = nara.watch((delta) => delta.postcards && void loaded.then(followJourneys));
-      loaded = load();
+      return {
+        start: () => void loaded.then(sendWaiting),
+        stop() {
+          isStopped = true;
+        },
+        views: {
+          /** The postcards that are not home yet, oldest first. A page identifies list items by `id`. */
+          outbox: () => queue.map((card) => ({ ...card, id: card.message })),
+        },
+        commands: {
+          /** Adds a postcard, or sends a failed one again. It works without a connection. */
+          queuePostcard: command({ takes: [shortText], sends: false, run: enqueue }),
+          discardPostcard: command({ takes: [shortText], sends: false, run: discard }),
+        },
+      };
     },
-    stop(): void {
-      life = "stopped";
-      stopWatching();
-      cancelPause();
-    },
-    /** Adds a postcard, or sends a failed one again. */
-    async send(text: string): Promise<Outcome<void>> {
-      const message = cleanText(text).trim();
-      const why = whyInvalidMessage(message, texts());
-      if (why !== undefined) return refuse(why);
-      await loaded;
-      if (isStopped()) return refuse(texts().refusals.notSent);
-      const others = without(message);
-      if (others.length >= maxKept) return refuse(texts().host.outboxFull(maxKept));
-      if (!kept.some((one) => one.message === message && one.state !== "failed")) {
-        keep([...others, { message, state: "waiting" }]);
-        void sendWaiting();
-      }
-      return accept(undefined);
-    },
-    discard: (message: string): Outcome<void> => accept(keep(without(message))),
-    /** The oldest first. */
-    postcards: (): readonly KeptPostcard[] => kept,
-    onChange: changes.add,
-  };
-}
+  });
+
+const messageOf = ({ message }: QueuedPostcard): string => message;

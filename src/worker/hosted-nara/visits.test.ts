@@ -1,10 +1,11 @@
 import { expect, test } from "vitest";
+import { createTimers } from "../../nara/runtime/timers.ts";
 import { createVirtualClock, type VirtualClock } from "../../nara/testing/virtual-clock.ts";
 import type { TimelineEntry } from "../../nara/view/view.ts";
 import type { NaraViewDelta } from "../../nara/view/view-parts.ts";
 import { sampleView } from "../../ui/testing/sample-view.ts";
 import { createMemoryValues, type MemoryValues } from "../testing/memory-values.ts";
-import { createVisits } from "./visits.ts";
+import { visitsService } from "./visits.ts";
 
 const minuteMs = 60_000;
 
@@ -32,11 +33,23 @@ function openPage(
     view.timeline = [...view.timeline, line];
     for (const watcher of watchers) watcher({ timeline: [line] });
   };
-  const nara = { view: () => view, catchUp, watch } as unknown as Parameters<
-    typeof createVisits
-  >[0]["nara"];
-  const visits = createVisits({ nara, identity: { id }, values, clock });
-  visits.start();
+  const timers = createTimers(clock, console);
+  const service = visitsService(values).setup(
+    { me: { id }, clock, ...timers } as never,
+    { history: { catchUp }, ownClout: { follow() {} } } as never,
+  );
+  service.record({ view: () => view, watch });
+  service.start();
+  const visits = {
+    async last() {
+      const result = await service.commands.readLastVisit.run();
+      return result.ok ? result.value : undefined;
+    },
+    stop() {
+      timers.cancelAll();
+      service.stop();
+    },
+  };
   return { visits, caughtUpFromNs, addLine };
 }
 

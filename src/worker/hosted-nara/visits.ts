@@ -1,24 +1,22 @@
 /**
- * Remembers on this device what the nara knew at the end of the last visit, so that the page can show
- * it without a connection, and the nara can fetch what happened since. Only one visit is stored, with limited size.
+ * The service that stores on this device what the nara knew at the end of the last visit,
+ * so that the page can show it without a connection, and the nara can fetch what happened since. Only one
+ * visit is stored, with limited size.
  */
 
 import * as v from "valibot";
 import { minAbsenceMs } from "../../nara/base/limits.ts";
 import { msOf, nsOfMs } from "../../nara/base/nanoseconds.ts";
-import type { Cancel, Clock } from "../../nara/base/ports.ts";
-import type { Identity } from "../../nara/identity/identity.ts";
+import { accept } from "../../nara/base/outcome.ts";
+import type { Cancel } from "../../nara/base/ports.ts";
 import type { Nara } from "../../nara/nara.ts";
+import { builtInService } from "../../nara/runtime/service.ts";
+import { command } from "../../nara/runtime/service-api.ts";
+import { historyService } from "../../nara/services/history/history.ts";
+import { ownCloutService } from "../../nara/services/own-clout/own-clout.ts";
 import { ownCloutView } from "../../nara/services/own-clout/own-clout-view.ts";
-import { isPersonal } from "../../nara/view/view-parts.ts";
+import { isPersonal, type NaraView } from "../../nara/view/view-parts.ts";
 import type { KeyValues } from "../storage/database.ts";
-
-export interface VisitsParts {
-  readonly nara: Pick<Nara, "view" | "watch" | "catchUp">;
-  readonly identity: Pick<Identity, "id">;
-  readonly values: KeyValues;
-  readonly clock: Pick<Clock, "nowNs" | "after">;
-}
 
 const visitKey = "last visit";
 /** Early, because many visits on a phone are short. */
@@ -65,117 +63,96 @@ const lastVisit = v.object({
 });
 export type LastVisit = v.InferOutput<typeof lastVisit>;
 
-export type Visits = ReturnType<typeof createVisits>;
+export const visitsService = (values: KeyValues) =>
+  builtInService({
+    name: "visits",
+    needs: { history: historyService, ownClout: ownCloutService },
+    setup(nara, { history, ownClout }) {
+      const naraId = nara.me.id;
+      const cloutKey = `clout of ${naraId}`;
+      const nowMs = (): number => msOf(nara.clock.nowNs());
+      const startedAtMs = nowMs();
+      let earlierNews: LastVisit["news"] = [];
+      let cancelSave: Cancel | undefined;
+      let stopWatching: Cancel | undefined;
 
-export function createVisits({ nara, identity, values, clock }: VisitsParts) {
-  let last: Promise<LastVisit | null> = Promise.resolve(null);
-  let startedAtMs = 0;
-  let earlierNews: LastVisit["news"] = [];
-  let cancelSaving: Cancel = () => {};
-  let cancelCatchUp: Cancel = () => {};
-  let cancelWatching: Cancel = () => {};
+      // Without storage, each visit counts as the first one. Everything else works.
+      const read = async <Value>(key: string, schema: v.GenericSchema<unknown, Value>) => {
+        const parsed = v.safeParse(schema, await values.get(key).catch(() => undefined));
+        return parsed.success ? parsed.output : undefined;
+      };
+      const write = (key: string, value: unknown) => void values.set(key, value).catch(() => {});
 
-  const read = async (): Promise<LastVisit | null> => {
-    const stored = await values.get(visitKey).catch(() => undefined);
-    const parsed = v.safeParse(lastVisit, stored);
-    return parsed.success && parsed.output.naraId === identity.id ? parsed.output : null;
-  };
+      const last = read(visitKey, lastVisit).then((visit) => {
+        if (visit?.naraId !== naraId) return null;
+        earlierNews = visit.news;
+        return visit;
+      });
 
-  /** A nara without a connection knows less than at its last visit, which therefore stays stored. */
-  const save = (): void => {
-    const { neighbours, timeline } = nara.view();
-    if (!isConnected(nara) || neighbours.length === 0) return;
-    // The guides also tell of absent strangers, which have no looks.
-    const met = neighbours.filter(({ online, aura }) => online === "ONLINE" || aura.primary !== "");
-    const known = met.map(({ name, id, aura, personality, online }) => ({
-      name,
-      id,
-      aura,
-      personality,
-      isOnline: online === "ONLINE",
-    }));
-    const lines = [...earlierNews, ...timeline.filter(isPersonal).filter((one) => v.is(line, one))];
-    const visit: LastVisit = {
-      naraId: identity.id,
-      endedAtMs: msOf(clock.nowNs()),
-      neighbours: known
-        .sort((one, other) => Number(other.isOnline) - Number(one.isOnline))
-        .slice(0, maxNeighbours),
-      news: [...new Map(lines.map((one) => [one.id, one])).values()]
-        .sort((one, other) => one.atMs - other.atMs)
-        .slice(-maxNews),
-    };
-    // Without storage there is no summary at the next visit. Everything else works.
-    values.set(visitKey, visit).catch(() => {});
-  };
+      const catchUp = async (): Promise<void> => {
+        const visit = await last;
+        if (visit !== null && startedAtMs - visit.endedAtMs >= minAbsenceMs)
+          history.catchUp(nsOfMs(visit.endedAtMs));
+      };
 
-  const saveRegularly = (): void => {
-    save();
-    cancelSaving = clock.after(saveIntervalMs, saveRegularly);
-  };
+      /**
+       * Stores the present visit after ten seconds. Then it stores it once a minute and with all news
+       * about this nara, because a browser that closes leaves no time for that.
+       */
+      const record = (source: Pick<Nara, "view" | "watch">): void => {
+        const save = (): void => {
+          const view = source.view();
+          // A nara without a connection knows less than at its last visit, which therefore stays stored.
+          if (isConnected(view) && view.neighbours.length > 0)
+            write(visitKey, { naraId, endedAtMs: nowMs(), ...summarise(view, earlierNews) });
+          cancelSave = nara.after(saveIntervalMs, save);
+        };
+        nara.after(firstSaveMs, save);
+        stopWatching = source.watch(({ timeline, clout }) => {
+          if (clout?.isCurrent) write(cloutKey, clout);
+          if (cancelSave === undefined || !timeline?.some(({ isMine }) => isMine)) return;
+          // News that arrives together is stored once.
+          cancelSave();
+          cancelSave = nara.after(0, save);
+        });
+      };
 
-  const saveOnNews = (): Cancel =>
-    nara.watch(({ timeline }) => {
-      if (!timeline?.some(({ isMine }) => isMine)) return;
-      // News that arrives together is stored once.
-      cancelSaving();
-      cancelSaving = clock.after(0, saveRegularly);
-    });
+      return {
+        record,
+        start() {
+          nara.after(catchUpAfterMs, catchUp);
+          // The page shows the stored clout until neighbours have answered.
+          void read(cloutKey, ownCloutView).then(ownClout.follow);
+        },
+        stop: () => void stopWatching?.(),
+        commands: {
+          /** What the nara knew at the end of the last visit; null if there was none. */
+          readLastVisit: command({ takes: [], sends: false, run: async () => accept(await last) }),
+        },
+      };
+    },
+  });
 
-  const catchUp = async (): Promise<void> => {
-    const visit = await last;
-    if (visit === null || startedAtMs - visit.endedAtMs < minAbsenceMs) return;
-    nara.catchUp(nsOfMs(visit.endedAtMs));
-  };
-
+function summarise({ neighbours, timeline }: NaraView, earlierNews: LastVisit["news"]) {
+  // The guides also tell of absent strangers, which have no looks.
+  const met = neighbours.filter(({ online, aura }) => online === "ONLINE" || aura.primary !== "");
+  const known = met.map(({ name, id, aura, personality, online }) => ({
+    name,
+    id,
+    aura,
+    personality,
+    isOnline: online === "ONLINE",
+  }));
+  const news = timeline.filter(isPersonal).filter((entry) => v.is(line, entry));
+  const newsById = new Map([...earlierNews, ...news].map((entry) => [entry.id, entry]));
   return {
-    /**
-     * Reads the last visit, and stores the present one after ten seconds. Then it stores it once a minute
-     * and with each piece of news about my nara, because a browser that closes leaves no time for that.
-     */
-    start(): void {
-      startedAtMs = msOf(clock.nowNs());
-      last = read();
-      void last.then((visit) => {
-        earlierNews = visit?.news ?? [];
-      });
-      cancelSaving = clock.after(firstSaveMs, () => {
-        saveRegularly();
-        cancelWatching = saveOnNews();
-      });
-      cancelCatchUp = clock.after(catchUpAfterMs, () => void catchUp());
-    },
-    stop(): void {
-      cancelSaving();
-      cancelCatchUp();
-      cancelWatching();
-    },
-    /** Null if there was none. */
-    last: (): Promise<LastVisit | null> => last,
+    neighbours: known
+      .sort((a, b) => Number(b.isOnline) - Number(a.isOnline))
+      .slice(0, maxNeighbours),
+    news: [...newsById.values()].sort((a, b) => a.atMs - b.atMs).slice(-maxNews),
   };
 }
 
 /** Whether the nara can reach others, over the plaza or the mesh. */
-export const isConnected = (nara: Pick<Nara, "view">): boolean => {
-  const { plaza, mesh } = nara.view();
-  return plaza.state === "open" || (mesh.address !== "" && mesh.trouble === "");
-};
-
-export interface LastCloutParts {
-  readonly nara: Pick<Nara, "followClout" | "watch">;
-  readonly identity: Pick<Identity, "id">;
-  readonly values: KeyValues;
-}
-
-/**
- * Gives the stored clout to a nara that has started, so that the page can show it until neighbours have
- * answered, and stores each change. Works without storage too.
- */
-export async function keepClout({ nara, identity, values }: LastCloutParts): Promise<void> {
-  const key = `clout of ${identity.id}`;
-  const stored = v.safeParse(ownCloutView, await values.get(key).catch(() => undefined));
-  nara.watch(({ clout }) => {
-    if (clout?.isCurrent) values.set(key, clout).catch(() => {});
-  });
-  nara.followClout(stored.success ? stored.output : undefined);
-}
+export const isConnected = ({ plaza, mesh }: NaraView): boolean =>
+  plaza.state === "open" || (mesh.address !== "" && mesh.trouble === "");

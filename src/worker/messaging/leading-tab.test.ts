@@ -31,12 +31,12 @@ test("the next tab continues with the memories of the latest copy", async () => 
     await vi.dynamicImportSettled();
     await host.pass(100);
   };
-  const remember = (at: number) => host.naras.first().hosted.remember([tease(at)]);
-  await remember(1);
+  const remember = (at: number) => host.naras.first().memories.push(tease(at));
+  remember(1);
   const second = await openTab();
-  await remember(2);
+  remember(2);
   await host.pass(60_000);
-  await remember(3);
+  remember(3);
   first.link.leave();
   await passUntilRestored();
   expect(host.naras.all.at(-1)?.memories).toEqual([tease(1), tease(2)]);
@@ -89,7 +89,7 @@ test("a visible tab takes the lead from a frozen one, which follows when it is r
 test("a nara does not get the memories of another one", async () => {
   const { openTab, host } = setUp();
   const [first] = [await openTab(), await openTab()];
-  await host.naras.first().hosted.remember([tease(1)]);
+  host.naras.first().memories.push(tease(1));
   await host.pass(60_000);
   first.link.post({ type: "command", id: 1, name: "startAnew", input: [] });
   await host.pass(100);

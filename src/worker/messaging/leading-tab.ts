@@ -10,7 +10,7 @@ import type { Cancel } from "../../nara/base/ports.ts";
 import type { Locks } from "../base/locks.ts";
 import type { PagePort, ToHost, ToLink, WorkerPort } from "./messages.ts";
 
-export interface LeadingTabParts {
+export interface LeadingTabDeps {
   /** See worker-names.ts. */
   readonly workerName: string;
   readonly locks: Locks;
@@ -22,8 +22,8 @@ export interface LeadingTabParts {
 }
 
 /** This tab leads or waits for the lead until it posts `leaving`. */
-export function openLeadingTabWorker(parts: LeadingTabParts): WorkerPort {
-  const leadLock = `${parts.workerName}: leading tab`;
+export function openLeadingTabWorker(deps: LeadingTabDeps): WorkerPort {
+  const leadLock = `${deps.workerName}: leading tab`;
   let worker: WorkerPort | undefined;
   /** The worker has said `started`. */
   let isConnected = false;
@@ -53,15 +53,15 @@ export function openLeadingTabWorker(parts: LeadingTabParts): WorkerPort {
 
   const lead = (release: Cancel): void => {
     resign = release;
-    use(parts.openWorker());
+    use(deps.openWorker());
   };
 
   const follow = (steals: boolean): void => {
-    use(parts.connectToOtherTab());
-    resign = parts.locks.take(leadLock, lead, { steals, onStolen: () => follow(false) });
+    use(deps.connectToOtherTab());
+    resign = deps.locks.take(leadLock, lead, { steals, onStolen: () => follow(false) });
   };
 
-  follow(parts.takesLead);
+  follow(deps.takesLead);
   return {
     outlivesPages: false,
     post: (message) => {

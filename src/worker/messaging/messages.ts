@@ -22,7 +22,7 @@ import type { Language } from "../../locales/languages.ts";
 import type { Outcome } from "../../nara/base/outcome.ts";
 import type { EarlierLife } from "../../nara/runtime/settings.ts";
 import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
-import type { KeptPostcard } from "../hosted-nara/outbox.ts";
+import type { PageView } from "../hosted-nara/hosted-nara.ts";
 import type { RestoreError } from "../storage/recovery-cookie.ts";
 import type { Settings } from "../storage/settings.ts";
 import type { StorageState } from "../storage/storage.ts";
@@ -118,15 +118,13 @@ export interface WorkerPort {
   close(): void;
 }
 
-/** The state of the host. It is sent when the status, a setting, the outbox or the clock changes. Deltas change only the view. */
+/** The state of the host. It is sent when the status, a setting or the clock changes. Deltas change only the view. */
 export type HostState =
   | { readonly status: "starting" }
   | {
       readonly status: "running";
-      readonly view: NaraView;
+      readonly view: PageView;
       readonly settings: Settings;
-      /** The postcards of the person that are not home yet. */
-      readonly outbox: readonly KeptPostcard[];
       readonly storage: StorageState;
       /** The village of a website to which the person has brought the nara; "" for none. */
       readonly village: string;

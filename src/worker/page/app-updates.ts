@@ -2,7 +2,7 @@
  * The page's side of updates (docs/explanation/updates.md). The page installs the service worker and checks
  * for a new build. A new service worker activates by itself, and every page then reloads.
  */
-import { keepTrying } from "../../shared/keep-trying.ts";
+import { retryDownload } from "../../shared/retry-download.ts";
 import { updateChannel } from "../base/worker-names.ts";
 
 /** Pages of one build send these messages to the service worker of the next, so only add to them. */
@@ -67,7 +67,7 @@ export async function followUpdates(deps: UpdateDeps): Promise<void> {
   const checkForUpdate = (): void => {
     attempts.abort();
     attempts = new AbortController();
-    void keepTrying(() => installLatest(serviceWorkers), attempts.signal);
+    void retryDownload(() => installLatest(serviceWorkers), attempts.signal);
   };
   checkForUpdate();
   addEventListener("online", checkForUpdate);

@@ -57,13 +57,11 @@ export function connectToHost(
   });
 
   return {
+    ...link,
     post: (message) => {
       link.post(message);
       if (message.type === "command" && message.name !== "setFocused") askForPersistentStorage();
     },
-    onMessage: link.onMessage,
-    onTrouble: link.onTrouble,
-    hello: link.hello,
   };
 }
 

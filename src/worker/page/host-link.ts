@@ -21,7 +21,7 @@ export interface HostTrouble {
   readonly type: "unreachable" | "silent" | "outdated";
 }
 
-export interface HostLinkParts {
+export interface HostLinkDeps {
   readonly clock: Pick<Clock, "after">;
   /** Undefined where there are no Web Locks. */
   readonly locks: Locks | undefined;
@@ -49,7 +49,7 @@ const oldHostStopMs = 500;
 
 export type HostLink = ReturnType<typeof createHostLink>;
 
-export function createHostLink(parts: HostLinkParts) {
+export function createHostLink(deps: HostLinkDeps) {
   const listeners = new Set<(message: ToPage) => void>();
   const troubleListeners = new Set<(trouble: HostTrouble | undefined) => void>();
   let worker: WorkerPort | undefined;
@@ -72,7 +72,7 @@ export function createHostLink(parts: HostLinkParts) {
   };
 
   const openWorker = (): WorkerPort => {
-    const port = parts.openWorker(
+    const port = deps.openWorker(
       isSilent,
       trouble?.type === "silent" && timeoutMs === maxTimeoutMs,
     );
@@ -103,8 +103,8 @@ export function createHostLink(parts: HostLinkParts) {
       cancelTimeout = undefined;
       if (message.protocol !== buildId) {
         reportTrouble({ type: "outdated" });
-        if (message.protocol !== hostIsEnding) parts.reload();
-        else cancelTimeout = parts.clock.after(oldHostStopMs, reopenWorker);
+        if (message.protocol !== hostIsEnding) deps.reload();
+        else cancelTimeout = deps.clock.after(oldHostStopMs, reopenWorker);
         return;
       }
       timeoutMs = firstTimeoutMs;
@@ -146,10 +146,10 @@ export function createHostLink(parts: HostLinkParts) {
     if (!isPageOpen) closeWorker();
     isPageOpen = true;
     worker ??= openWorker();
-    cancelTimeout = parts.clock.after(timeoutMs, onTimeout);
-    if (parts.locks === undefined) sendHello("");
-    else if (lock === undefined) takePageLock(parts.locks);
-    else if (lock.held) sendHello(parts.pageLock);
+    cancelTimeout = deps.clock.after(timeoutMs, onTimeout);
+    if (deps.locks === undefined) sendHello("");
+    else if (lock === undefined) takePageLock(deps.locks);
+    else if (lock.held) sendHello(deps.pageLock);
   };
 
   /** The host waits for this lock, so the page must hold it before it says hello. */
@@ -160,16 +160,16 @@ export function createHostLink(parts: HostLinkParts) {
         return;
       }
       lock = { held: true, giveUp: release };
-      sendHello(parts.pageLock);
+      sendHello(deps.pageLock);
     };
-    const waiting = { held: false, giveUp: locks.take(parts.pageLock, onTaken) };
+    const waiting = { held: false, giveUp: locks.take(deps.pageLock, onTaken) };
     lock = waiting;
   };
 
   const sendHello = (pageLock: string): void => {
     if (worker === undefined) return;
     const { outlivesPages } = worker;
-    const { origin, loadedAtMs, bringsNara, invitation, language } = parts;
+    const { origin, loadedAtMs, bringsNara, invitation, language } = deps;
     worker.post({
       type: "hello",
       protocol: buildId,

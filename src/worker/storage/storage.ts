@@ -42,6 +42,16 @@ export interface HostStorage extends KeyValues, DeviceStore {
 export const soulKey = "soul";
 export const namedSoul = v.object({ soul: v.string(), name: v.string() });
 
+export const outboxKey = "unsent postcards";
+export const storedOutbox = v.object({
+  /** Id of the nara that wrote them. */
+  naraId: v.string(),
+  /** Those that wait. */
+  messages: v.array(v.string()),
+  /** All others. They cannot come home after a restart. */
+  left: v.optional(v.array(v.string()), []),
+});
+
 export function createHostStorage(database: Database): HostStorage {
   const memory = new Map<string, unknown>();
   /** The keys whose value in memory is not in the database yet. */

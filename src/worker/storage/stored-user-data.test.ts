@@ -43,7 +43,7 @@ async function openBrowser(profile: Profile) {
         const { commands, userData } = runtime;
         return {
           ...fakes.maker.create(identity, ...rest),
-          view,
+          view: () => ({ ...view(), outbox: [] }),
           importUserData,
           commands,
           userData,

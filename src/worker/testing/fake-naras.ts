@@ -9,9 +9,10 @@ import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { checkedCommands, command } from "../../nara/runtime/service-api.ts";
 import type { EarlierLife } from "../../nara/runtime/settings.ts";
-import { type NaraView, type NaraViewDelta, withDelta } from "../../nara/view/view-parts.ts";
+import { type NaraViewDelta, withDelta } from "../../nara/view/view-parts.ts";
 import { sampleView } from "../../ui/testing/sample-view.ts";
-import type { HostedNara, NaraMaker, StartSettings } from "../hosted-nara/hosted-nara.ts";
+import { eventFilesService } from "../hosted-nara/event-files.ts";
+import type { HostedNara, NaraMaker, PageView, StartSettings } from "../hosted-nara/hosted-nara.ts";
 
 export interface FakeNara {
   /** What the host uses. */
@@ -35,8 +36,8 @@ export interface FakeNara {
   loseConnectionAfter(checks: number): void;
   /** Changes its view. */
   change(delta: NaraViewDelta): void;
-  /** The events that it remembers. It accepts every event once. */
-  readonly memories: readonly SyncEvent[];
+  /** The events that it remembers. Tests can add some. An import adds each event once. */
+  readonly memories: SyncEvent[];
 }
 
 export interface FakeNaras {
@@ -100,6 +101,7 @@ function createFakeNara(
   let settings = first;
   let view = firstView(identity, first.plazaUrl);
   const server: FakeNara["server"] = { state: "connected" };
+  const eventFiles = setUpEventFiles(identity, memories);
   const hosted: HostedNara = {
     serverState: () => server.state,
     async erase() {
@@ -109,6 +111,7 @@ function createFakeNara(
     start: () => void calls.push("start"),
     stop: () => {
       calls.push("stop");
+      eventFiles.stop();
       return hangs ? new Promise(() => {}) : Promise.resolve();
     },
     stopWithoutChau: () => {
@@ -127,16 +130,6 @@ function createFakeNara(
       isStrangerName: () => true,
       onChange: () => () => {},
     },
-    visits: {
-      last: () => Promise.resolve(null),
-    },
-    outbox: {
-      send: async (message) =>
-        message === "" ? refuse("there is nothing on it") : accept(undefined),
-      discard: () => accept(undefined),
-      postcards: () => [],
-      onChange: () => () => {},
-    },
     syncNow: async () => accept(void calls.push("sync")),
     addCookieKey: async () => accept(`cookie key of ${identity.name}`),
     unsubscribePush: async () => accept(void calls.push("unsubscribe")),
@@ -152,17 +145,13 @@ function createFakeNara(
     setPublicWebApi: (next) => {
       settings = { ...settings, publicWebApi: next };
     },
-    commands: checkedCommands([{ commands: fakeCommands(identity) }], alwaysEnglish, () => false),
-    memories: () => memories,
-    remember: (events) => {
-      const news = events.filter(({ id }) => memories.every((known) => known.id !== id));
-      memories.push(...news);
-      const known = events.length - news.length;
-      return Promise.resolve({
-        added: news.length,
-        dropped: known === 0 ? new Map() : new Map([["duplicate" as const, known]]),
-      });
-    },
+    commands: checkedCommands(
+      [{ commands: fakeCommands(identity) }, eventFiles],
+      alwaysEnglish,
+      () => false,
+    ),
+    exportEvents: async () => eventFiles.commands.exportEvents.run(),
+    importEvents: async (dump) => eventFiles.commands.importEvents.run(dump),
   };
   return {
     hosted,
@@ -188,7 +177,25 @@ function createFakeNara(
   };
 }
 
-function firstView({ name, id, bondValid }: Identity, address: string): NaraView {
+/** The real service, with a list in place of the ledger. */
+function setUpEventFiles(me: Identity, memories: SyncEvent[]) {
+  const nara = {
+    me,
+    texts: alwaysEnglish,
+    ledger: { events: () => memories },
+    keyring: { idOf: () => undefined },
+    async take(events: readonly SyncEvent[]) {
+      const news = events.filter(({ id }) => memories.every((known) => known.id !== id));
+      memories.push(...news);
+      const known = events.length - news.length;
+      return { added: news.length, dropped: new Map(known === 0 ? [] : [["duplicate", known]]) };
+    },
+  };
+  const service = eventFilesService({ yieldToEventLoop: async () => {} }, false);
+  return service.setup(nara as never, {} as never);
+}
+
+function firstView({ name, id, bondValid }: Identity, address: string): PageView {
   const sample = sampleView(0, 0);
   return {
     ...sample,

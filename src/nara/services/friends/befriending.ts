@@ -41,7 +41,6 @@ export interface BefriendingDeps {
   readonly mailbox: Mailbox;
   readonly outbox: MailOutbox;
   myCard(): NaraCard;
-  hidesStrangers(): boolean;
 }
 
 /** How long a command waits for the server. The work continues in the background. */
@@ -97,7 +96,7 @@ export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps)
   };
 
   const askToBeFriends = async (name: string): Promise<Outcome<void>> => {
-    if (deps.hidesStrangers()) return refuse(texts().requestsAreOff);
+    if (nara.settings.hidesStrangers()) return refuse(texts().requestsAreOff);
     const { refusals } = nara.texts();
     const flair = nara.neighbours().find((other) => other.name === name)?.status.flair;
     if (flair && !flair.includes(browserBadge)) return refuse(texts().noPerson(name));

@@ -1,8 +1,10 @@
 /** What a page shows about friends. Times are Unix milliseconds. */
+import { msOf } from "../../base/nanoseconds.ts";
 import { jokeKeyOfReason } from "../../events/social-reasons.ts";
+import type { ServiceContext } from "../../runtime/service.ts";
 import type { DreamPicture } from "../../user-data/dream-picture.ts";
 import type { UserData } from "../../user-data/user-data.ts";
-import type { Score } from "../rock-paper-scissors/rock-paper-scissors.ts";
+import type { Score } from "../rock-paper-scissors.ts";
 import {
   blockedCards,
   blockedNaras,
@@ -126,12 +128,9 @@ export interface FriendsView extends Pats {
 }
 
 interface ViewSources {
-  readonly userData: UserData;
   readonly conversations: Conversations;
   readonly farFriends: FarFriends;
   readonly mailbox: Mailbox;
-  readonly nowMs: number;
-  readonly hidesStrangers: boolean;
   myCard(): NaraCard;
 }
 
@@ -196,8 +195,9 @@ export const ownInvitationView = (invitation: Invitation, mailbox: Mailbox): Inv
   ...(mailbox.state() !== "none" && { code: shortCodeOf(invitation) }),
 });
 
-function friendView({ card, sinceMs, secret }: Friend, sources: ViewSources): FriendView {
-  const { userData, conversations, farFriends } = sources;
+function friendView(friend: Friend, userData: UserData, sources: ViewSources): FriendView {
+  const { card, sinceMs, secret } = friend;
+  const { conversations, farFriends } = sources;
   const conversation = conversations.with(card.key);
   const { mine, theirs, unread, revision } = conversation;
   const far = farFriends.of(card);
@@ -237,9 +237,11 @@ const newsOf = (conversations: Conversations, key: string): readonly MomentView[
       moment.type === "letter" ? { ...moment, text: "", dream: undefined } : moment,
     );
 
-export function friendsView(sources: ViewSources): FriendsView {
-  const { userData, conversations, mailbox, myCard, nowMs, hidesStrangers } = sources;
-  const all = listFriends(userData).map((friend) => friendView(friend, sources));
+export function friendsView(nara: ServiceContext, sources: ViewSources): FriendsView {
+  const { userData, clock, settings } = nara;
+  const { conversations, mailbox, myCard } = sources;
+  const [nowMs, hidesStrangers] = [msOf(clock.nowNs()), settings.hidesStrangers()];
+  const all = listFriends(userData).map((friend) => friendView(friend, userData, sources));
   const unblocked = all.filter((friend) => !friend.isBlocked);
   return {
     all,

@@ -42,9 +42,8 @@ import {
 } from "./conversations.ts";
 import { followFarFriends } from "./far-friends.ts";
 import { conversationView, friendsView, type MomentView, momentOf } from "./friends-view.ts";
-import { createInbox } from "./inbox.ts";
 import { cardSchema, directMail, type MessageContent, type NaraCard, newToken } from "./mail.ts";
-import { createMailbox } from "./mailbox.ts";
+import { createInbox, createMailbox } from "./mailbox.ts";
 import { createOutbox } from "./outbox.ts";
 
 /** The server reports new mail, so polling only covers lost notifications and a lost store. */
@@ -57,8 +56,6 @@ export const friendsService = builtInService({
   messages: [directMail],
   setup(nara, { presence, sync }) {
     const { me, personality, userData, server, settings } = nara;
-    const { hidesStrangers } = settings;
-    const isReadOnly = (): boolean => settings.manners.readOnly;
     const nowMs = (): number => msOf(nara.clock.nowNs());
     const myCard = (): NaraCard => ({
       key: me.publicKey,
@@ -71,12 +68,11 @@ export const friendsService = builtInService({
     const conversations = indexConversations(userData);
     const farFriends = followFarFriends(nara);
     const mailbox = createMailbox(nara, sync, myCard);
-    const outbox = createOutbox(nara, { mailbox, conversations, myCard, isReadOnly });
+    const outbox = createOutbox(nara, { mailbox, conversations, myCard });
     const inbox = createInbox(nara, {
       sync,
       mailbox,
       conversations,
-      hidesStrangers,
       sendReceipt: outbox.sendReceipt,
       onMailFrom(key) {
         outbox.heardFrom(key);
@@ -135,20 +131,9 @@ export const friendsService = builtInService({
         for (const cancel of subscriptions) cancel();
         for (const part of [inbox, outbox, mailbox, farFriends]) part.stop();
       },
-      views: {
-        friends: () =>
-          friendsView({
-            userData,
-            conversations,
-            farFriends,
-            mailbox,
-            myCard,
-            nowMs: nowMs(),
-            hidesStrangers: hidesStrangers(),
-          }),
-      },
+      views: { friends: () => friendsView(nara, { conversations, farFriends, mailbox, myCard }) },
       commands: {
-        ...befriendingCommands(nara, { conversations, mailbox, outbox, myCard, hidesStrangers }),
+        ...befriendingCommands(nara, { conversations, mailbox, outbox, myCard }),
         ...conversationCommands(nara, conversations),
       },
     };

@@ -1,21 +1,38 @@
-/**
- * Tells the server who may write to this nara. The list is replaced as a whole, so a device pulls the
- * user data first. Otherwise it would lock out a friend who was added on another device.
- */
+/** The receiving side of mail: who may write to this nara, and what happens to the mail that arrives. */
 import { msOf } from "../../base/nanoseconds.ts";
+import { accept } from "../../base/outcome.ts";
+import type { SignedMail } from "../../base/schemas.ts";
 import { type ApiParams, apiLimits } from "../../base/server-api.ts";
+import { sha256Hex } from "../../codec/sha256.ts";
 import { createBackgroundTask } from "../../runtime/background-task.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
+import type { Transaction, UserData } from "../../user-data/user-data.ts";
 import type { Sync } from "../user-data/sync.ts";
 import {
+  deleteRequestFrom,
+  findFriend,
+  friendRequests,
   friendships,
   invitations,
   isBlocked,
   listFriends,
   listOpenInvitations,
+  listRequests,
+  maxFriends,
+  maxRequests,
+  profiles,
+  redemptions,
+  verifyCard,
 } from "./contacts.ts";
+import {
+  type Conversations,
+  messageRecordId,
+  messageStates,
+  messages,
+  sequenceFloors,
+} from "./conversations.ts";
 import { encryptInvitation, ticketOf } from "./invitation.ts";
-import type { NaraCard } from "./mail.ts";
+import { type Mail, type NaraCard, parseMail } from "./mail.ts";
 
 /**
  * | state | meaning |
@@ -29,6 +46,10 @@ export type PostOfficeState = "open" | "full" | "unreachable" | "none";
 
 export type Mailbox = ReturnType<typeof createMailbox>;
 
+/**
+ * Tells the server who may write to this nara. The list is replaced as a whole, so a device pulls the
+ * user data first. Otherwise it would lock out a friend who was added on another device.
+ */
 export function createMailbox(nara: ServiceContext, sync: Sync, myCard: () => NaraCard) {
   const { userData, server } = nara;
   let lastResult: Exclude<PostOfficeState, "none"> = "open";
@@ -90,4 +111,192 @@ export function createMailbox(nara: ServiceContext, sync: Sync, myCard: () => Na
     state,
     stop: task.stop,
   };
+}
+
+export interface InboxDeps {
+  readonly sync: Sync;
+  readonly mailbox: Mailbox;
+  readonly conversations: Conversations;
+  onMailFrom(friendKey: string): void;
+  sendReceipt(friendKey: string, messageId: string): void;
+}
+
+/** Mail that is on the device, but not acknowledged yet. */
+interface StoredMail {
+  /** Undefined for mail that came directly. */
+  readonly slot: string | undefined;
+  /** Undefined for receipts and invalid mail, which need not wait for sync. */
+  readonly message?: { readonly friendKey: string; readonly id: string };
+}
+
+/**
+ * Receives mail, from the server's mailbox or directly from a friend who is online.
+ *
+ * Invariant: a message is acknowledged, to the server and with a receipt to its sender, only after it
+ * is in the synced copy. Without sync, it must be on the device. The user sees it before that.
+ */
+export function createInbox(nara: ServiceContext, deps: InboxDeps) {
+  const { userData, server } = nara;
+  const { sync, mailbox, conversations } = deps;
+  const unacknowledged = new Map<string, StoredMail>();
+  const slotsOf = (mails: Iterable<StoredMail>): string[] =>
+    [...mails].flatMap(({ slot }) => slot ?? []).slice(-apiLimits.mailboxSize);
+
+  /** @returns false if the directory or the device has failed, so that the mail must be retried */
+  const receive = async (sealed: string, receivedAtMs: number, slot?: string): Promise<boolean> => {
+    const discard = (): true => {
+      if (slot !== undefined) unacknowledged.set(slot, { slot });
+      return true;
+    };
+    const opened = await nara.airmail.open(sealed);
+    const mail = opened && parseMail(opened.signed.text);
+    if (mail === undefined || mail.from.key !== opened?.fromKey) {
+      nara.countDrop("malformed");
+      return discard();
+    }
+    if (mail.content.type === "ask" && nara.settings.hidesStrangers()) return discard();
+    const { key: friendKey, name } = mail.from;
+    // A friend is known by key, even if another nara has taken the name since.
+    const isKnown = findFriend(userData, friendKey)?.card.name === name;
+    const verdict = isKnown ? "valid" : await verifyCard(nara, mail.from);
+    if (verdict === "unavailable") return false;
+    // Without a receipt, an honest sender retries after it has connected, and so has claimed its name.
+    if (verdict !== "valid") return discard();
+    const { signed } = opened;
+    const needsReceipt = await userData.transact((transaction) =>
+      accept(applyMail(mail, { userData, conversations, transaction, receivedAtMs, signed })),
+    );
+    if (!needsReceipt.ok) return false;
+    if (findFriend(userData, friendKey)) deps.onMailFrom(friendKey);
+    if (!needsReceipt.value) return discard();
+    const message = { friendKey, id: mail.id };
+    unacknowledged.set(slot ?? messageRecordId(friendKey, mail.id), { slot, message });
+    return true;
+  };
+
+  const acknowledging = createBackgroundTask(nara, async () => {
+    const stored = [...unacknowledged];
+    if (stored.length === 0) return true;
+    const result = await sync.flush();
+    if (result === "offline") return false;
+    // Messages that are not durable stay in the mailbox, where the user's other devices find them.
+    const safe = stored.filter(([, { message }]) => result === "durable" || message === undefined);
+    const slots = slotsOf(safe.map(([, mail]) => mail));
+    if (slots.length > 0 && !(await server.request("mail.acknowledge", { slots })).ok) return false;
+    for (const [key, { message }] of safe) {
+      unacknowledged.delete(key);
+      if (message !== undefined) deps.sendReceipt(message.friendKey, message.id);
+    }
+    return true;
+  });
+
+  const fetchAll = async (): Promise<boolean> => {
+    // This also pulls the user data, which may contain the sender or the invitation.
+    const state = await mailbox.update();
+    if (state === "unreachable") return false;
+    if (state === "none") return true;
+    for (let count = 0; count < apiLimits.mailboxSize; count += apiLimits.mailsPerRequest) {
+      const page = await server.request("mail.fetch", { skip: slotsOf(unacknowledged.values()) });
+      if (!page.ok) return false;
+      for (const { sealed, receivedAtMs, slot } of page.value)
+        if (!(await receive(sealed, receivedAtMs, slot))) return false;
+      if (page.value.length < apiLimits.mailsPerRequest) break;
+    }
+    return true;
+  };
+  const acknowledge = (): void => void acknowledging.run();
+  const fetching = createBackgroundTask(nara, () => fetchAll().finally(acknowledge));
+
+  return {
+    /** Fetches the waiting mail. Failures are retried in the background. */
+    fetch: fetching.run,
+    /** Resolves with false if the mail could not be processed now. */
+    receiveDirect: (sealed: string): Promise<boolean> =>
+      receive(sealed, msOf(nara.clock.nowNs())).finally(acknowledge),
+    stop(): void {
+      fetching.stop();
+      acknowledging.stop();
+    },
+  };
+}
+
+export interface MailContext {
+  readonly userData: UserData;
+  readonly conversations: Conversations;
+  readonly transaction: Transaction;
+  /** When the server received the mail, or else this nara. Unix milliseconds. */
+  readonly receivedAtMs: number;
+  /** The mail as its sender signed it. */
+  readonly signed: SignedMail;
+}
+
+/**
+ * Applies incoming mail to the user data. Only friends can write, and only a valid invitation makes a
+ * sender a friend. Mail from blocked naras is discarded. Applying the same mail twice has no further effect.
+ *
+ * @param mail its signature and the name of its sender must have been verified
+ * @returns whether the sender is owed a receipt, which is also the case for a duplicate
+ */
+function applyMail(mail: Mail, context: MailContext): boolean {
+  const { userData, conversations, transaction, receivedAtMs } = context;
+  const { id, from, content, sequence } = mail;
+  if (isBlocked(userData, from.key)) return false;
+  if (content.type === "ask") {
+    const others = listRequests(userData).filter((request) => request.from.key !== from.key);
+    // A nickname is free text, which a stranger must not be able to deliver.
+    const request = {
+      from: { ...from, nickname: "" },
+      secret: content.secret,
+      expiresAtMs: content.expiresAtMs,
+    };
+    transaction.set(friendRequests, "all", [...others, request].slice(-maxRequests));
+    return false;
+  }
+  if (!findFriend(userData, from.key) && !redeemInvitation(mail, context)) return false;
+  transaction.set(profiles, from.key, from);
+  const { byId } = conversations.with(from.key);
+  if (content.type === "receipt") {
+    for (const delivered of content.ids.filter((messageId) => byId.get(messageId)?.isMine))
+      transaction.set(messageStates, messageRecordId(from.key, delivered), "delivered");
+    if (sequence > conversations.sequenceOf(from.key))
+      transaction.set(sequenceFloors, from.key, sequence);
+    return false;
+  }
+  if (byId.has(id)) return true;
+  const message = { sequence, atMs: Math.min(mail.atMs, receivedAtMs), isMine: false, content };
+  const proof = content.type === "letter" && { signed: context.signed };
+  transaction.set(messages, messageRecordId(from.key, id), { ...message, ...proof });
+  if (content.type === "move" && content.game) finishLegacyGame(mail, content.game, context);
+  return true;
+}
+
+/** @returns whether the sender has become a friend */
+function redeemInvitation({ from, secret }: Mail, context: MailContext): boolean {
+  const { userData, transaction, receivedAtMs } = context;
+  const invitation = secret === undefined ? undefined : userData.get(invitations, secret);
+  const redemption = `${secret} ${from.key}`;
+  const isValid =
+    invitation !== undefined &&
+    receivedAtMs <= invitation.expiresAtMs &&
+    (invitation.askedKey ?? from.key) === from.key &&
+    !userData.get(redemptions, redemption);
+  if (!isValid || listFriends(userData).length >= maxFriends) return false;
+  transaction.set(redemptions, redemption, true);
+  transaction.set(friendships, from.key, { card: from, sinceMs: receivedAtMs });
+  deleteRequestFrom(userData, transaction, from.key);
+  for (const [id, { askedKey }] of userData.entries(invitations))
+    if (askedKey === from.key) transaction.delete(invitations, id);
+  return true;
+}
+
+/** A challenge of version 0.2 did not carry its hand, so the hand is sent when the friend has moved. */
+function finishLegacyGame({ from, sequence }: Mail, game: string, context: MailContext): void {
+  const { conversations, transaction, receivedAtMs: atMs } = context;
+  const { byId } = conversations.with(from.key);
+  const hidden = byId.get(game)?.hidden;
+  if (hidden === undefined) return;
+  // The id is deterministic, so two devices that receive the same answer create the same message.
+  const id = sha256Hex(`reveal ${hidden.nonce}`).slice(0, 32);
+  const content = { type: "move", game, hand: hidden.hand } as const;
+  if (!byId.has(id)) conversations.append(transaction, from.key, { id, atMs, content }, sequence);
 }

@@ -33,7 +33,6 @@ export interface OutboxDeps {
   readonly mailbox: Mailbox;
   readonly conversations: Conversations;
   myCard(): NaraCard;
-  isReadOnly(): boolean;
 }
 
 type Recipient = Pick<NaraCard, "key" | "name">;
@@ -196,7 +195,7 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
     const state = await mailbox.update();
     if (state === "unreachable") return false;
     forgetAttempts(({ friendKey }) => conversations.with(friendKey).undelivered.size === 0);
-    if (deps.isReadOnly()) return true;
+    if (nara.settings.manners.readOnly) return true;
     for (const friend of listFriends(userData).filter(({ card }) => !isBlocked(userData, card.key)))
       if (!(await sendTo(friend, state !== "none"))) return false;
     return true;

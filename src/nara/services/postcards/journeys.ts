@@ -1,12 +1,11 @@
 /**
  * Remembers journeys of postcards: those that this nara has started, those of others that it has
  * carried and that have not ended, and its own postcards that came home
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §2). This file sends no messages. Times are monotonic
- * milliseconds.
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §2). This file sends no messages.
  */
 import { BoundedMap } from "../../base/bounded-map.ts";
 import { maxFieldBytes, maxPostcardHops, maxStringBytes } from "../../base/limits.ts";
-import { nsPerS } from "../../base/nanoseconds.ts";
+import { msOf, nsPerS } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Crypto, KeyPair } from "../../base/ports.ts";
 import { utf8Length } from "../../codec/utf8.ts";
@@ -15,6 +14,7 @@ import { isValidPeerName } from "../../identity/names.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
 import { chainFault, hasVisited, hopsOf, isComplete, withHop } from "./chain.ts";
 import type { JourneyNotice } from "./notice.ts";
+import { type PostcardsView, type PostcardUnderWay, shownHops } from "./postcards-view.ts";
 
 /**
  * Journeys of others are forgotten after this time. Expired ones are searched in this period (§2,
@@ -30,6 +30,8 @@ const keptJourneys = 100;
  */
 const maxStarted = 100;
 const maxPending = 1000;
+/** Names that are remembered for one postcard. */
+const maxSightings = 20;
 /** The reference fails if an id is shorter (§2, Weaknesses, Know and avoid). */
 const minIdBytes = 8;
 /** A stamp is one emoji, and those of the reference have up to 4 bytes (§2, Next). */
@@ -43,30 +45,60 @@ export interface PendingJourney {
   readonly id: string;
   /** Undefined unless the originator is proven. */
   readonly author: string | undefined;
-  readonly sinceMs: number;
-}
-
-export interface StartedJourney {
-  readonly card: Postcard;
+  /** Monotonic milliseconds. The times of own postcards are Unix milliseconds. */
   readonly sinceMs: number;
 }
 
 export type Journeys = ReturnType<typeof createJourneys>;
 
 export function createJourneys(me: string) {
-  const started = new BoundedMap<string, StartedJourney>(maxStarted);
+  const started = new BoundedMap<string, PostcardUnderWay>(maxStarted);
   const pending = new Map<string, PendingJourney>();
-  let home: readonly Postcard[] = [];
+  let home: readonly { card: Postcard; sentAtMs: number; homeAtMs: number }[] = [];
+
+  const update = (id: string, changes: Partial<PostcardUnderWay>): void => {
+    const journey = started.get(id);
+    if (journey !== undefined) Object.assign(journey, changes);
+  };
 
   const checkOwn = (card: Postcard): string | undefined => {
     if (hopsOf(card).length === 0) return "nobody has carried this postcard";
-    const mine = started.get(card.id)?.card;
+    const mine = started.get(card.id);
     return mine?.message === card.message ? undefined : "not a postcard of mine that is under way";
   };
 
   return {
     /** Remembers a new postcard of this nara. Only remembered postcards can come home. */
-    start: (card: Postcard, nowMs: number) => started.set(card.id, { card, sinceMs: nowMs }),
+    start: ({ id, message }: Postcard, sentAtMs: number) =>
+      started.set(id, { id, message, sentAtMs, takenBy: "", seenBy: [], isLost: false }),
+    markTaken: (id: string, takenBy: string) => update(id, { takenBy }),
+    /**
+     * Another nara has reported a postcard of this one, but not which one. So the report is only used
+     * while a single postcard is under way.
+     *
+     * @returns whether the view has changed
+     */
+    addSighting(by: string, atMs: number, nowMs: number): boolean {
+      const [only, second] = [...started.values()].filter((journey) => !isOver(journey, nowMs));
+      if (only === undefined || second !== undefined) return false;
+      const { id, sentAtMs, seenBy } = only;
+      if (atMs < sentAtMs || seenBy.includes(by) || seenBy.length >= maxSightings) return false;
+      update(id, { seenBy: [...seenBy, by] });
+      return true;
+    },
+    /** Marks own postcards as lost that are under way for too long. @returns whether there was one */
+    markLost(nowMs: number): boolean {
+      const lost = [...started.values()].filter((card) => !card.isLost && isOver(card, nowMs));
+      for (const { id } of lost) update(id, { isLost: true });
+      return lost.length > 0;
+    },
+    /** `lost` also if no nara has confirmed that it has the postcard. It may still come home. */
+    progressOf(id: string): "home" | "travelling" | "lost" {
+      if (home.some(({ card }) => card.id === id)) return "home";
+      const journey = started.get(id);
+      if (journey === undefined || journey.isLost) return "lost";
+      return journey.takenBy !== "" || journey.seenBy.length > 0 ? "travelling" : "lost";
+    },
     /** Forgets a postcard that no other nara has accepted. */
     forget: (id: string) => void started.delete(id),
     /**
@@ -89,9 +121,10 @@ export function createJourneys(me: string) {
     /** Remembers a postcard of another nara, which this one has signed. */
     addPending: (journey: PendingJourney) => void pending.set(journey.id, journey),
     /** Remembers a postcard of this nara that has come home. */
-    complete(card: Postcard): void {
+    complete(card: Postcard, homeAtMs: number): void {
+      const sentAtMs = started.get(card.id)?.sentAtMs ?? homeAtMs;
       started.delete(card.id);
-      home = [card, ...home].slice(0, keptJourneys);
+      home = [{ card, sentAtMs, homeAtMs }, ...home].slice(0, keptJourneys);
     },
     /**
      * Ends the journey that a notice names.
@@ -112,12 +145,22 @@ export function createJourneys(me: string) {
       return over;
     },
     isPending: (id: string) => pending.has(id),
-    /** The postcards of this nara that have not come home, oldest first. */
-    underWay: (): readonly StartedJourney[] => [...started.values()],
     /** The postcards that came home, the latest first. */
-    gallery: (): readonly Postcard[] => home,
+    gallery: (): readonly Postcard[] => home.map(({ card }) => card),
+    view: (): Pick<PostcardsView, "underWay" | "home"> => ({
+      underWay: [...started.values()].map((journey) => ({ ...journey })).reverse(),
+      home: home.map(({ card, ...times }) => ({
+        id: card.id,
+        message: card.message,
+        hops: shownHops(card),
+        ...times,
+      })),
+    }),
   };
 }
+
+const isOver = ({ sentAtMs }: PostcardUnderWay, nowMs: number): boolean =>
+  nowMs - sentAtMs > journeyTimeoutMs;
 
 export type JourneyReason = "journey-pass" | "journey-complete" | "journey-timeout";
 
@@ -144,7 +187,7 @@ function whyInvalid(card: Postcard): string | undefined {
   return isLong ? "postcard hop is too long" : undefined;
 }
 
-export interface ReceivePostcardParts {
+interface ReceivePostcardDeps {
   readonly me: string;
   readonly keyPair: Pick<KeyPair, "sign">;
   readonly journeys: Journeys;
@@ -169,22 +212,22 @@ export interface ReceivedPostcard {
  * @param author the originator, if it is proven
  */
 export async function receivePostcard(
-  parts: ReceivePostcardParts,
+  deps: ReceivePostcardDeps,
   card: Postcard,
   sender: string,
   author?: string,
 ): Promise<Outcome<ReceivedPostcard>> {
-  const { me, keyPair, journeys } = parts;
+  const { me, keyPair, journeys } = deps;
   const refusalBefore = journeys.whyNotTaken(card, sender);
   if (refusalBefore !== undefined) return refuse(refusalBefore);
-  const fault = await chainFault(card, parts.keyOf, parts.verify);
+  const fault = await chainFault(card, deps.keyOf, deps.verify);
   if (fault !== undefined) return refuse(`chain verification failed: ${fault}`);
   // Another copy may have arrived while this one was verified.
   const refusalAfter = journeys.whyNotTaken(card, sender);
   if (refusalAfter !== undefined) return refuse(refusalAfter);
-  const signed = withHop(card, me, keyPair, parts.nowNs() / nsPerS);
+  const signed = withHop(card, me, keyPair, deps.nowNs() / nsPerS);
   const isHome = isComplete(signed);
-  if (isHome) journeys.complete(signed);
-  else journeys.addPending({ id: card.id, author, sinceMs: parts.monotonicMs() });
+  if (isHome) journeys.complete(signed, msOf(deps.nowNs()));
+  else journeys.addPending({ id: card.id, author, sinceMs: deps.monotonicMs() });
   return accept({ card: signed, isHome });
 }

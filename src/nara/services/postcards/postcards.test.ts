@@ -118,7 +118,7 @@ test("a postcard travels, comes home and is kept", async () => {
   const back = await arriveAt("alice", there.value.card, "bob", home);
   expect(back).toMatchObject({ ok: true, value: { isHome: true } });
   expect(home.gallery().map(({ id }) => id)).toEqual([greeting.id]);
-  expect(home.underWay()).toEqual([]);
+  expect(home.view().underWay).toEqual([]);
 });
 
 const refusals: readonly [string, string, Postcard, string, string, Journeys?][] = [
@@ -254,7 +254,7 @@ test("the number of journeys is limited: a thousand under way, a hundred at home
     journeys.addPending({ id: `card ${n}`, author: "alice", sinceMs: 0 });
   const oneMore = newPostcard("alice", "x", 1000n);
   expect(journeys.whyNotTaken(oneMore, "alice")).toBe("too many postcards are under way");
-  for (let n = 0n; n < 101n; n++) journeys.complete(newPostcard("bob", `${n}`, n));
+  for (let n = 0n; n < 101n; n++) journeys.complete(newPostcard("bob", `${n}`, n), 0);
   expect(journeys.gallery().length).toBe(100);
   expect(journeys.gallery()[0]?.message).toBe("100");
 });

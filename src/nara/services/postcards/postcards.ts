@@ -15,6 +15,7 @@
  */
 
 import * as v from "valibot";
+import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { english, type Texts, withDetail } from "../../base/texts.ts";
@@ -44,7 +45,7 @@ import {
   receivePostcard,
 } from "./journeys.ts";
 import { journeyComplete, noticeOf } from "./notice.ts";
-import { createPostcardHistory } from "./postcards-view.ts";
+import { type CarriedPostcard, type PostcardsView, withCarried } from "./postcards-view.ts";
 import {
   type CarrierCandidate,
   forwardText,
@@ -75,7 +76,10 @@ export const postcardsService = builtInService({
     const { clock, ledger, mesh, keyPair } = nara;
     const me = nara.me.name;
     const journeys = createJourneys(me);
-    const history = createPostcardHistory(journeys);
+    const changes = createListeners<void>();
+    changes.add(nara.viewChanged);
+    let carriedCount = 0;
+    let carriedCards: readonly CarriedPostcard[] = [];
     const notice = nara.register(journeyComplete(journeys.isPending));
 
     /** These events name the author and change its clout, so a card without a proven author causes none. */
@@ -108,11 +112,10 @@ export const postcardsService = builtInService({
       };
 
     const completeOwn = (card: Postcard): Outcome<void> => {
-      history.cameHome(card.id, nowMs(nara));
       emitJourneyEvent(me, "journey-complete");
       nara.emit(notice, noticeOf(card, me));
       presence.own.addBuzz(buzzOfHomecoming);
-      nara.viewChanged();
+      changes.notify();
       return accept(undefined);
     };
 
@@ -122,8 +125,10 @@ export const postcardsService = builtInService({
     ): Promise<Outcome<void>> => {
       emitJourneyEvent(authorName(from), "journey-pass");
       presence.own.addBuzz(buzzOfPassing);
-      history.carried(card, from, nowMs(nara));
-      nara.viewChanged();
+      carriedCount += 1;
+      // A card that nobody answers for is only counted.
+      if (from !== undefined) carriedCards = withCarried(carriedCards, card, from, nowMs(nara));
+      changes.notify();
       const next = nextCarriers(card);
       if (next.length === 0) return refuse(stuckText);
       const result = await sendToFirstTaker(next, sendTo(card));
@@ -151,7 +156,7 @@ export const postcardsService = builtInService({
       if (event.kind !== "social") return;
       const { reason, actor, target } = event.payload;
       if (reason !== "journey-pass" || target !== me || actor === me) return;
-      if (history.addSighting(actor, msOf(event.tsNs), nowMs(nara))) nara.viewChanged();
+      if (journeys.addSighting(actor, msOf(event.tsNs), nowMs(nara))) changes.notify();
     });
     const isWithinRate = createRateLimit(clock, maxSenders);
     const isWithinGroupRate = createRateLimit(clock, trustTiers.length);
@@ -209,9 +214,8 @@ export const postcardsService = builtInService({
       const next = nextCarriers(card);
       if (next.length === 0) return refuse(texts.refusals.noCarrier);
       // Before sending, because the postcard may come home before the first carrier has answered.
-      journeys.start(card, clock.monotonicMs());
-      history.sent(card.id, nowMs(nara));
-      nara.viewChanged();
+      journeys.start(card, nowMs(nara));
+      changes.notify();
       let mayTravel = false;
       const sendCardTo = sendTo(card);
       const result = await sendToFirstTaker(next, async (name) => {
@@ -219,10 +223,10 @@ export const postcardsService = builtInService({
         if (!sent.ok) mayTravel ||= sent.refusal.mayTravel || wasCarried(sent.refusal.why);
         return sent;
       });
-      if (result.ok) history.taken(card.id, result.value);
+      if (result.ok) journeys.markTaken(card.id, result.value);
       else if (!mayTravel) journeys.forget(card.id);
-      nara.viewChanged();
-      if (result.ok || mayTravel || history.isHome(card.id)) return accept(card);
+      changes.notify();
+      if (result.ok || mayTravel || journeys.progressOf(card.id) === "home") return accept(card);
       const detail = `${result.refusal.name}: ${result.refusal.why}`;
       return refuse(withDetail(texts, texts.refusals.notTaken, detail));
     };
@@ -233,12 +237,14 @@ export const postcardsService = builtInService({
     };
 
     const answer = async (id: string, stamp: Stamp): Promise<Outcome<Delivery>> => {
-      const card = history.view().carriedCards.find((one) => one.id === id);
+      const card = carriedCards.find((carried) => carried.id === id);
       if (card?.from.role !== "author") return refuse(nara.texts().refusals.forgottenPostcard);
       const delivery = await teases.waveOrStamp(card.from.name, `stamp ${stamp}`);
       if (delivery.ok) {
-        history.markAnswered(id, stamp);
-        nara.viewChanged();
+        carriedCards = carriedCards.map((other) =>
+          other.id === id ? { ...other, answer: stamp } : other,
+        );
+        changes.notify();
       }
       return delivery;
     };
@@ -248,7 +254,16 @@ export const postcardsService = builtInService({
       send,
       /** The postcards of this nara that have come home, the latest first. */
       home: journeys.gallery,
-      views: { postcards: history.view },
+      progressOf: journeys.progressOf,
+      /** The view has changed, and maybe the progress of a postcard. */
+      onChange: changes.add,
+      views: {
+        postcards: (): PostcardsView => ({
+          ...journeys.view(),
+          carried: carriedCount,
+          carriedCards,
+        }),
+      },
       commands: {
         /** Sends a postcard, and gives its id. A page uses its outbox instead. */
         sendPostcard: command({ takes: [v.string()], sends: true, run: sendForOwner }),
@@ -271,7 +286,7 @@ export const postcardsService = builtInService({
               const writer = nara.neighbours().find(({ name }) => name === author);
               if (isExpectedToStayOnline(writer)) emitJourneyEvent(author, "journey-timeout");
             }
-            if (history.markLost(nowMs(nara))) nara.viewChanged();
+            if (journeys.markLost(nowMs(nara))) changes.notify();
           },
         );
       },

@@ -2,7 +2,7 @@
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { Hand } from "../../../nara/base/hands.ts";
-import type { GameResult } from "../../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
+import type { GameResult } from "../../../nara/services/rock-paper-scissors.ts";
 import { compareHands, handIcons, hands } from "../../../worker/protocol.ts";
 
 export const handOf = (icon: string): Hand | undefined =>

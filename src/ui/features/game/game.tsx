@@ -2,7 +2,7 @@
 
 import { createSignal, For, type JSX, Show } from "solid-js";
 import type { Hand } from "../../../nara/base/hands.ts";
-import type { GameResult } from "../../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
+import type { GameResult } from "../../../nara/services/rock-paper-scissors.ts";
 import type { FriendView } from "../../../nara/view/view.ts";
 import type { Mood } from "../../../shared/creature/face.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";

@@ -1,7 +1,7 @@
 /** The part of a change of domain that every page has. It loads the rest (handover.tsx) on demand. */
 import { createSignal, type JSX, Show } from "solid-js";
 import type { Language } from "../../../locales/languages.ts";
-import { keepTrying } from "../../../shared/keep-trying.ts";
+import { retryDownload } from "../../../shared/retry-download.ts";
 import {
   type DomainChange,
   domainChangePath,
@@ -45,7 +45,7 @@ const loadHandover = () => import("./handover.tsx");
 const WithHandoverViews = onDemand(loadHandover);
 
 export async function startHandoverPage(root: HTMLElement, language: Language): Promise<void> {
-  const loaded = await keepTrying(loadHandover, new AbortController().signal);
+  const loaded = await retryDownload(loadHandover, new AbortController().signal);
   await loaded?.runHandoverPage(root, language);
 }
 

@@ -96,7 +96,7 @@ export const PlazaNotice = () => {
     <>
       <div role="status">
         <For each={troublesOf(texts, client)}>{(line) => <p class="notice">{line}</p>}</For>
-        <Show when={client.outbox.some(({ state }) => state === "failed")}>
+        <Show when={client.view.outbox.some(({ state }) => state === "failed")}>
           <p class="notice">
             <Link view="post">{texts.failedPostcard}</Link>
           </p>

@@ -4,7 +4,7 @@ import { useLocation } from "@solidjs/router";
 import { createEffect, createMemo, type JSX, on, onMount, Show } from "solid-js";
 import { cutText, type TextLimit } from "../../../nara/codec/written-text.ts";
 import type { FriendView, PostcardUnderWay } from "../../../nara/view/view.ts";
-import type { KeptPostcard } from "../../../worker/protocol.ts";
+import type { QueuedPostcard } from "../../../worker/protocol.ts";
 import { isBlockedName, relationTo, subjectOf, useFriendName } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
@@ -82,10 +82,10 @@ const Postcards = () => {
         )}
       </Show>
       <PostcardForm />
-      <Show when={client.outbox.length > 0}>
+      <Show when={client.view.outbox.length > 0}>
         <Section title={texts.underWayTitle}>
           <ul class="travellers">
-            <Rows each={client.outbox}>{(kept) => <Kept kept={kept} />}</Rows>
+            <Rows each={client.view.outbox}>{(kept) => <Kept kept={kept} />}</Rows>
           </ul>
         </Section>
       </Show>
@@ -159,13 +159,13 @@ const Section = (props: { readonly title: string; readonly children: JSX.Element
   </section>
 );
 
-const Kept = (props: { readonly kept: KeptPostcard }) => {
+const Kept = (props: { readonly kept: QueuedPostcard }) => {
   const { client } = usePage();
   const texts = useTexts("postcards");
   const answer = createAnswer();
   const { message } = props.kept;
   const isTravelling = (): boolean => props.kept.state === "travelling";
-  const underWay = () => client.view.postcards.underWay.find(({ id }) => id === props.kept.id);
+  const underWay = () => client.view.postcards.underWay.find(({ id }) => id === props.kept.cardId);
   const status = (): string =>
     ({
       waiting: texts.waits,

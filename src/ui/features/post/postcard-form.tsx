@@ -25,7 +25,7 @@ export const PostcardForm = () => {
   const answer = createAnswer();
   const { failedPostcard } = useTexts("notices");
   // The list of such postcards may be below the edge of the screen.
-  const hasFailed = createMemo(() => client.outbox.some(({ state }) => state === "failed"));
+  const hasFailed = createMemo(() => client.view.outbox.some(({ state }) => state === "failed"));
   createEffect(on(hasFailed, (failed) => answer.show(failed ? failedPostcard : "")));
   const isTooLong = (): boolean => excessOf(message()) > 0;
   const trouble = (): string | undefined =>

@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { keepTrying } from "./keep-trying.ts";
+import { retryDownload } from "./retry-download.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 test("attempts go on until one succeeds", async () => {
   const attempt = vi.fn().mockRejectedValueOnce(1).mockRejectedValueOnce(2).mockResolvedValue("ok");
-  const result = keepTrying(attempt, new AbortController().signal);
+  const result = retryDownload(attempt, new AbortController().signal);
   await vi.runAllTimersAsync();
   expect(await result).toBe("ok");
   expect(attempt).toHaveBeenCalledTimes(3);
@@ -15,7 +15,7 @@ test("attempts go on until one succeeds", async () => {
 test("attempts become rare, and end with the signal", async () => {
   const attempt = vi.fn().mockRejectedValue(1);
   const wanted = new AbortController();
-  const result = keepTrying(attempt, wanted.signal);
+  const result = retryDownload(attempt, wanted.signal);
   await vi.advanceTimersByTimeAsync(3_600_000);
   wanted.abort();
   await vi.runAllTimersAsync();
@@ -25,7 +25,7 @@ test("attempts become rare, and end with the signal", async () => {
 
 test("the signal also ends the wait for an attempt that hangs", async () => {
   const wanted = new AbortController();
-  const result = keepTrying(() => new Promise(() => {}), wanted.signal);
+  const result = retryDownload(() => new Promise(() => {}), wanted.signal);
   wanted.abort();
   expect(await result).toBeUndefined();
 });

@@ -13,7 +13,7 @@ const clock = {
  *
  * @param signal ends the wait at once, also if an attempt hangs. Then the result is undefined.
  */
-export function keepTrying<Result>(
+export function retryDownload<Result>(
   attempt: () => Promise<Result>,
   signal: AbortSignal,
 ): Promise<Result | undefined> {
