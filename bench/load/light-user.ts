@@ -3,12 +3,11 @@
  * server gets the same API requests as from a page. Only the runtime around them is left out.
  */
 
-import { type Crypto, noMesh } from "../../src/nara/base/ports.ts";
+import { type Crypto, createLogger, noMesh } from "../../src/nara/base/ports.ts";
 import { noServer } from "../../src/nara/base/server-api.ts";
 import { alwaysEnglish as texts } from "../../src/nara/base/texts.ts";
 import { createVault } from "../../src/nara/identity/seal.ts";
 import { createAirmail } from "../../src/nara/runtime/airmail.ts";
-import { createLogger } from "../../src/nara/runtime/log.ts";
 import type { ServiceContext } from "../../src/nara/runtime/service.ts";
 import { asMethods, checkedCommands } from "../../src/nara/runtime/service-api.ts";
 import { createSettings } from "../../src/nara/runtime/settings.ts";
@@ -29,7 +28,7 @@ export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<L
   const members = {
     me,
     personality,
-    settings: createSettings({}, me, noMesh),
+    settings: createSettings({}, me, { mesh: noMesh, log: () => {} }),
     clock,
     random,
     server,

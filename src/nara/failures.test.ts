@@ -1,7 +1,10 @@
 /** A failure stays local, and `stop()` stops everything. */
+
 import { expect, test } from "vitest";
 import { createNetwork, onlineStates } from "../../tests/support/network.ts";
+import { createListeners } from "./base/listeners.ts";
 import type { Nara } from "./nara.ts";
+import { createNaraWebApi } from "./nara-web-api.ts";
 import { builtInService, type ServiceContext } from "./runtime/service.ts";
 import { createSimulatedCrypto } from "./testing/simulated-crypto.ts";
 
@@ -31,6 +34,29 @@ test.for<[string, (nara: Nara, listener: () => void) => unknown]>([
   expect(JSON.stringify(errors[0])).toContain("broken listener");
 });
 
+test("a listener of the web API's stream that throws is logged, and affects nobody else", async () => {
+  const { clock, join, errors } = createNetwork({ crypto });
+  const alice = join("alice");
+  alice.setWebApi(createNaraWebApi);
+  const isGreeting = (text: string): boolean => text.startsWith("event: connected");
+  const events: string[] = [];
+  alice.webApi?.subscribe((text) => isGreeting(text) || fail());
+  alice.webApi?.subscribe((text) => isGreeting(text) || events.push(text));
+  join("bob");
+  await clock.pass({ seconds: 20 });
+  expect(events.join()).toContain('"emitter":"bob"');
+  expect(errors).toHaveLength(events.length);
+});
+
+test("without a log, all listeners are called before the first exception is rethrown", () => {
+  const listeners = createListeners<void>();
+  let laterCalls = 0;
+  listeners.add(fail);
+  listeners.add(() => laterCalls++);
+  expect(listeners.notify).toThrow("broken listener");
+  expect(laterCalls).toBe(1);
+});
+
 /** Alice, with a service that gives its context to the test. */
 async function startWithContext() {
   const network = createNetwork({ crypto });
@@ -46,6 +72,16 @@ async function startWithContext() {
   await network.clock.pass({ seconds: 20 });
   return { ...network, alice, context: contexts[0]! };
 }
+
+test("a listener of the transport mode that throws is logged, and affects nobody else", async () => {
+  const { alice, context, errors } = await startWithContext();
+  let laterCalls = 0;
+  context.settings.transport.onChange(fail);
+  context.settings.transport.onChange(() => laterCalls++);
+  alice.setTransport("gossip");
+  expect(laterCalls).toBe(1);
+  expect(errors).toHaveLength(1);
+});
 
 test("a timer that throws is logged, and later timers still run", async () => {
   const { clock, context, errors } = await startWithContext();

@@ -1,4 +1,5 @@
 /** Connects the web API to the services of a running nara. */
+import { createLogger } from "./base/ports.ts";
 import type { WebApiFactory } from "./nara-requests.ts";
 import { postcardsService } from "./services/postcards/postcards.ts";
 import { presenceService } from "./services/presence/presence.ts";
@@ -13,6 +14,7 @@ export const createNaraWebApi: WebApiFactory = (nara, otherwise) => {
   const presence = runtime.apiOf(presenceService);
   const parts: WebApiParts = {
     ...ports,
+    logger: createLogger(ports.log, "web-api"),
     workBudget,
     me: runtime.me,
     keyring,

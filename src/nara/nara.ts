@@ -6,7 +6,7 @@
  * nara.watch((delta) => show(delta));
  * nara.start();
  */
-import type { Cancel, DeviceStore, Ports } from "./base/ports.ts";
+import { type Cancel, createLogger, type DeviceStore, type Ports } from "./base/ports.ts";
 import { alwaysEnglish, type CurrentTexts } from "./base/texts.ts";
 import { encodeBase64 } from "./codec/base64.ts";
 import { withKnownId } from "./events/sync-event.ts";
@@ -17,7 +17,6 @@ import { trimInSteps } from "./ledger/ledger.ts";
 import type { CreateEndpoint } from "./mesh/endpoints/endpoint.ts";
 import { createNaraRequests, type WebApiFactory } from "./nara-requests.ts";
 import type { Neighbour } from "./neighbours/neighbour.ts";
-import { createLogger } from "./runtime/log.ts";
 import { createRuntime, type Runtime } from "./runtime/runtime.ts";
 import type { ApiOf, Service } from "./runtime/service.ts";
 import { asMethods, joinTables } from "./runtime/service-api.ts";
@@ -40,7 +39,7 @@ import type { WebApi } from "./web-api/web-api.ts";
 
 export type { WebApiFactory } from "./nara-requests.ts";
 
-export interface NaraParts extends SettingsOptions {
+export interface NaraDeps extends SettingsOptions {
   readonly identity: Identity;
   readonly ports: Ports;
   /** The language of the view and of refusals. The default is English. */
@@ -97,54 +96,40 @@ export interface Nara extends MemoryOwner, ServiceCommands {
   watch(listener: (delta: NaraViewDelta) => void): Cancel;
 }
 
-export function createNara(parts: NaraParts): Nara {
-  const { identity, texts = alwaysEnglish } = parts;
-  const log = createLogger(parts.ports.log, "nara");
-  const clock = scopeClock(parts.ports.clock, log);
-  const ports: Ports = { ...parts.ports, clock };
-  const settings = createSettings(parts, identity, ports.mesh);
+export function createNara(options: NaraDeps): Nara {
+  const { identity, texts = alwaysEnglish } = options;
+  const log = createLogger(options.ports.log, "nara");
+  const clock = scopeClock(options.ports.clock, log);
+  const ports: Ports = { ...options.ports, clock };
+  const settings = createSettings(options, identity, ports);
   const { transport } = settings;
   const keyPair = ports.crypto.keyPair(identity.soul.seed);
 
-  // The runtime calls back only after it has started.
-  const runtime: Runtime = createRuntime({
+  const runtime = createRuntime({
     settings,
     vault: createVault(identity.soul.seed, ports.random),
-    device: parts.device,
+    device: options.device,
     ports,
     keyPair,
     identity,
     me: { name: identity.name, id: identity.id, publicKey: encodeBase64(keyPair.publicKey) },
     texts,
-    capacity: settings.memory.maxEvents,
-    isReadOnly: () => settings.manners.readOnly,
-    services: listServices([timelineService, liveViewsService, ...(parts.extraServices ?? [])]),
-    surroundings: {
-      neighbours: () => presence.neighbours(),
-      isQuiet: () => settings.manners.readOnly || presence.own.isQuiet(),
-    },
-    onContact(name) {
-      if (!settings.manners.readOnly) presence.publishKeyFor(name);
-      return presence.neighbour(name)?.status.id;
-    },
-    patienceMsFor: (name) => presence.patienceMsFor(name),
+    services: listServices([timelineService, liveViewsService, ...(options.extraServices ?? [])]),
   });
   const { ledger } = runtime;
   const presence = runtime.apiOf(presenceService);
   const connectivity = runtime.apiOf(connectivityService);
   const feed = createViewFeed(runtime, clock, log);
 
-  // The specification requires that the stash imports no other service.
-  const stash = runtime.apiOf(stashService);
-  presence.contributeToStatus({ stash: stash.figures });
-  presence.retain(stash.keepsNoteOf);
-
-  const requests = createNaraRequests({ ports, keyPair, runtime, settings }, parts.extraEndpoints);
+  const requests = createNaraRequests(
+    { ports, keyPair, runtime, settings },
+    options.extraEndpoints,
+  );
   const setWebApi: Nara["setWebApi"] = (create) => {
     requests.setWebApi(create);
     connectivity.showWebApi(create !== undefined);
   };
-  setWebApi(parts.webApi);
+  setWebApi(options.webApi);
 
   let stopAnswering: Cancel = () => {};
   let stopping: Promise<void> | undefined;

@@ -11,12 +11,7 @@ import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { createVault } from "../../src/nara/identity/seal.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { builtInService } from "../../src/nara/runtime/service.ts";
-import {
-  stashRecovered,
-  stashRequest,
-  stashResponse,
-  stashStore,
-} from "../../src/nara/services/stash/messages.ts";
+import { stashRequest, stashResponse, stashStore } from "../../src/nara/services/stash/messages.ts";
 import { notePlaintext, readNote } from "../../src/nara/services/stash/note.ts";
 import { stashService } from "../../src/nara/services/stash/stash.ts";
 import { createMockRuntime, type MockPeer } from "../../src/nara/testing/mock-runtime.ts";
@@ -27,14 +22,15 @@ import { createNetwork, seedOf } from "../support/network.ts";
 const crypto = createNobleCrypto();
 const vaultOf = (seed: string) => createVault(seedOf(seed), createSeededRandom(1));
 
-/** The stash on the mock runtime, with a service that listens to its local messages. */
+/** The stash on the mock runtime, with a service that listens to its recoveries. */
 function createScene() {
   const recovered: number[] = [];
   const vault = vaultOf("alice of the seed");
   const listener = builtInService({
     name: "presence",
-    setup(nara) {
-      nara.on(stashRecovered, ({ payload }) => void recovered.push(payload.count));
+    needs: { stash: stashService },
+    setup(_nara, { stash }) {
+      stash.onRecovered((count) => recovered.push(count));
       return {};
     },
   });
@@ -125,16 +121,12 @@ describe("3. Service logic and implementation", () => {
     });
   });
 
-  test("declaring behaviours: an external protocol with payload and handler, and a local kind", () => {
+  test("declaring behaviours: an external protocol with payload and handler", () => {
     const declared = stashService.messages!;
     const kinds = declared.flatMap(({ kind, answer }) => (answer ? [kind, answer.kind] : kind));
-    expect(kinds).toEqual([
-      ...["stash:store", "stash:ack", "stash:request", "stash:response"],
-      "stash:recovered",
-    ]);
+    expect(kinds).toEqual(["stash:store", "stash:ack", "stash:request", "stash:response"]);
     expect(createScene().mock.runtime.plazaFilters).toContain("nara/plaza/stash_refresh");
     expect(stashStore.emit.map(({ name }) => name)).toEqual(["sign", "transport: peer"]);
-    expect(stashRecovered.emit.map(({ name }) => name)).toEqual(["notify"]);
   });
 
   test("handlers see verified messages only: unknown, forged and foreign ones change nothing", async () => {
@@ -189,8 +181,9 @@ describe("4. Local message passing", () => {
     const listeners = ["presence", "anything"].map((name) =>
       builtInService({
         name,
-        setup(nara) {
-          nara.on(stashRecovered, () => void heard.push(name));
+        needs: { stash: stashService },
+        setup(_nara, { stash }) {
+          stash.onRecovered(() => heard.push(name));
           return {};
         },
       }),

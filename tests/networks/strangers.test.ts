@@ -1,7 +1,6 @@
 /** What a page learns about strangers under each value of `--strangers`. */
 
 import { beforeAll, expect, test } from "vitest";
-import { accept } from "../../src/nara/base/outcome.ts";
 import { social } from "../../src/nara/events/social.ts";
 import { generateName } from "../../src/nara/identity/names.ts";
 import type { Nara } from "../../src/nara/nara.ts";
@@ -26,7 +25,6 @@ const spammer = () =>
       start() {
         for (const type of ["tease", "gossip"])
           nara.emit(social, { type, actor: nara.me.name, target: "ana", reason: "spam reason" });
-        return accept(undefined);
       },
     }),
   });

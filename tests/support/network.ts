@@ -18,7 +18,7 @@ import type { Manners } from "../../src/nara/identity/manners.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import type { CreateEndpoint } from "../../src/nara/mesh/endpoints/endpoint.ts";
 import { acquaintancesEndpoint } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
-import { createNara, type Nara, type NaraParts } from "../../src/nara/nara.ts";
+import { createNara, type Nara, type NaraDeps } from "../../src/nara/nara.ts";
 import type { CheckpointSchedule } from "../../src/nara/runtime/settings.ts";
 import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
 import { createInMemoryMesh, type InMemoryMesh } from "../../src/nara/testing/in-memory-mesh.ts";
@@ -61,8 +61,8 @@ export interface Network {
       readonly checkpointSchedule?: CheckpointSchedule;
       readonly extraEndpoints?: readonly CreateEndpoint[];
       readonly mayHaveNote?: boolean;
-      readonly deviceStore?: NaraParts["device"];
-      readonly extraServices?: NonNullable<NaraParts["extraServices"]>;
+      readonly deviceStore?: NaraDeps["device"];
+      readonly extraServices?: NonNullable<NaraDeps["extraServices"]>;
       /** How far its wall clock is ahead. */
       readonly clockSkewMs?: number;
       readonly onLog?: (text: string) => void;
@@ -70,7 +70,7 @@ export interface Network {
       readonly isNewborn?: boolean;
       /** Tells the devices apart if the same nara runs on several. */
       readonly device?: string;
-      readonly earlierLife?: NaraParts["earlierLife"];
+      readonly earlierLife?: NaraDeps["earlierLife"];
       readonly onReplaced?: () => void;
       readonly hidesStrangers?: () => boolean;
       readonly texts?: CurrentTexts;

@@ -3,19 +3,11 @@
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §4).
  */
 
-import { accept } from "../../src/nara/base/outcome.ts";
-import { type GoType, safeInt, struct, type ValueOf } from "../../src/nara/codec/go-types.ts";
+import type { GoType, ValueOf } from "../../src/nara/codec/go-types.ts";
 import { type Behaviour, behaviour } from "../../src/nara/runtime/behaviour.ts";
 import { runtimeMessage } from "../../src/nara/runtime/message-patterns.ts";
 import { builtInService, type Service } from "../../src/nara/runtime/service.ts";
-import {
-  byId,
-  once,
-  signed,
-  toListeners,
-  toPeer,
-  verified,
-} from "../../src/nara/runtime/stages.ts";
+import { byId, once, signed, toPeer, verified } from "../../src/nara/runtime/stages.ts";
 import { stashPayloads } from "../../src/nara/services/stash/messages.ts";
 
 export const payloads = stashPayloads;
@@ -37,30 +29,21 @@ export const stashStore = {
   ...lenientRequest("stash:store", payloads["stash:store"]),
   answer: stashAck,
 };
-export const stashRecovered = behaviour("stash:recovered", {
-  envelope: runtimeMessage({ 1: struct({ count: safeInt }) }),
-  emit: [toListeners],
-  receive: [],
-});
 
 export type SampleStorePayload = ValueOf<(typeof payloads)["stash:store"]>;
 
-/** Stores and acknowledges each stash. `recovered` emits the local message stash:recovered. */
+/** Stores and acknowledges each stash. */
 export function sampleStash(): {
   readonly service: Service;
   readonly kept: Map<string, SampleStorePayload>;
-  recovered(count: number): void;
 } {
   const kept = new Map<string, SampleStorePayload>();
-  let recovered = (_count: number): void => {};
   return {
     kept,
-    recovered: (count) => recovered(count),
     service: builtInService({
       name: "stash",
-      messages: [stashStore, stashAck, stashRecovered],
+      messages: [stashStore, stashAck],
       setup(nara) {
-        recovered = (count) => void nara.emit(stashRecovered, { count });
         nara.answer(stashStore, (message) => {
           kept.set(message.fromId, message.payload);
           return {
@@ -70,7 +53,7 @@ export function sampleStash(): {
             reason: "",
           };
         });
-        return { start: () => accept(undefined) };
+        return {};
       },
     }),
   };

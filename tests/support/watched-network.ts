@@ -8,7 +8,7 @@ import { createIdentity } from "../../src/nara/identity/identity.ts";
 import type { OnlineState } from "../../src/nara/identity/looks.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { acquaintancesEndpoint } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
-import { createNara, type Nara, type NaraParts } from "../../src/nara/nara.ts";
+import { createNara, type Nara, type NaraDeps } from "../../src/nara/nara.ts";
 import { createMachine, type Machine } from "../../src/nara/testing/machine.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
@@ -33,7 +33,7 @@ export interface TrueLife {
   readonly toleranceS?: number;
 }
 
-interface DeviceOptions extends Pick<NaraParts, "earlierLife"> {
+interface DeviceOptions extends Pick<NaraDeps, "earlierLife"> {
   readonly hasMesh?: boolean;
 }
 

@@ -2,7 +2,6 @@
 
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
-import { accept } from "../../src/nara/base/outcome.ts";
 import { type KeyPair, noMesh } from "../../src/nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
@@ -79,8 +78,7 @@ export async function createVoter(parts: {
     keyPair: parts.keyPair,
     me: { name: who.name, id: who.id, publicKey: who.publicKey },
     identity: mockIdentity(who),
-    settings: createSettings({}, { isNewborn: false }, noMesh),
-    capacity: 1000,
+    settings: createSettings({}, { isNewborn: false }, { mesh: noMesh, log: () => {} }),
     stubs: new Map([[presenceService, presence]]),
     services: [checkpointsService, createListeningService()],
   });
@@ -139,7 +137,6 @@ const createListeningService = () =>
     setup: (nara) => ({
       start() {
         nara.every(() => 1000, nara.listening.gaps);
-        return accept(undefined);
       },
     }),
   });

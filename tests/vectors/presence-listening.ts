@@ -2,13 +2,13 @@
  * Sends one recorded message through the real receive stages of a nara, at the time of the
  * recording.
  */
+
 import { hexToBytes } from "@noble/hashes/utils.js";
 import { expect } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
-import { type Log, noMesh } from "../../src/nara/base/ports.ts";
+import { createLogger, type Log, noMesh } from "../../src/nara/base/ports.ts";
 import { decodeBase64, encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
-import type { SyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { LifeSummary } from "../../src/nara/life/fold.ts";
 import { zeroStatus } from "../../src/nara/neighbours/status.ts";
 import {
@@ -19,11 +19,9 @@ import {
   type Message,
 } from "../../src/nara/runtime/behaviour.ts";
 import { createCalls } from "../../src/nara/runtime/emitter.ts";
-import { createHandlers } from "../../src/nara/runtime/handlers.ts";
-import { createLogger } from "../../src/nara/runtime/log.ts";
 import { createMemory } from "../../src/nara/runtime/memory.ts";
 import { createReceiver } from "../../src/nara/runtime/receiver.ts";
-import type { EventArrival } from "../../src/nara/runtime/service.ts";
+import { createSettings } from "../../src/nara/runtime/settings.ts";
 import {
   encodeNewspaper,
   newspaperStatusText,
@@ -93,10 +91,9 @@ export function listeningAs(name: string): Listening {
   const personality = { agreeableness: 50, sociability: 50, chill: 50 };
   const identity = { soulText: "", personality };
   const log: Log = ({ text }) => expect.fail(text);
-  const memory = createMemory({ me, ports, identity, capacity: 100 }, createLogger(log, "test"));
+  const settings = createSettings({}, { isNewborn: false }, { mesh: noMesh, log });
+  const memory = createMemory({ me, ports, identity, settings }, createLogger(log, "test"));
   const registry = createRegistry([]);
-  const eventHandlers = createHandlers<[SyncEvent, EventArrival]>(log);
-  const messageHandlers = createHandlers<[Message]>(log);
   const receiver = createReceiver({
     me,
     ports,
@@ -104,19 +101,15 @@ export function listeningAs(name: string): Listening {
     memory,
     registry,
     calls: createCalls(clock),
-    eventHandlers,
-    messageHandlers,
     log: createLogger(log, "test"),
   });
 
   const receive = async (behaviour: AnyBehaviour, topic: string, text: string) => {
     const heard: { message?: Message; taken?: TakenEvent } = {};
     registry.add(behaviour);
-    eventHandlers.add(behaviour.kind, "test", (event, arrival) => {
-      heard.taken = { event, ...arrival };
-    });
-    messageHandlers.add(behaviour.kind, "test", (message) => {
-      heard.message = message;
+    receiver.on(behaviour, (...args) => {
+      if (args.length === 1) heard.message = args[0];
+      else heard.taken = { event: args[0], ...args[1] };
     });
     receiver.receiveFrame({ topic, payload: utf8(text), retained: false });
     await receiver.settled();

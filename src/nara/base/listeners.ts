@@ -10,10 +10,14 @@ export interface Listeners<Value> {
   add(listener: (value: Value) => void): Cancel;
   /** Calls all current listeners. Listeners that are added meanwhile are not called. */
   notify(value: Value): void;
-  isEmpty(): boolean;
+  readonly size: number;
 }
 
-/** @param log gets the exceptions of listeners. Without it, `notify` throws them. */
+/**
+ * A listener that throws never keeps the others from being called.
+ *
+ * @param log gets the exceptions of listeners. Without it, `notify` rethrows the first one at its end
+ */
 export function createListeners<Value>(log?: ErrorLog): Listeners<Value> {
   const listeners = new Set<(value: Value) => void>();
   return {
@@ -25,9 +29,19 @@ export function createListeners<Value>(log?: ErrorLog): Listeners<Value> {
     },
     notify(value) {
       if (listeners.size === 0) return;
-      for (const listener of [...listeners]) listener(value);
+      const errors: unknown[] = [];
+      for (const listener of [...listeners]) {
+        try {
+          listener(value);
+        } catch (error) {
+          errors.push(error);
+        }
+      }
+      if (errors.length > 0) throw errors[0];
     },
-    isEmpty: () => listeners.size === 0,
+    get size() {
+      return listeners.size;
+    },
   };
 }
 

@@ -127,6 +127,14 @@ export interface LogLine {
 
 export type Log = (line: LogLine) => void;
 
+export type Logger = { readonly [Level in LogLevel]: (text: string) => void };
+
+/** Writes the log lines of one service. */
+export function createLogger(log: Log, service: string): Logger {
+  const at = (level: LogLevel) => (text: string) => log({ level, service, text });
+  return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
+}
+
 /** The naras that a server has erased. Its residents forget them, and learn nothing about them from gossip. */
 export interface ErasedNaras {
   has(name: string, publicKey?: string): boolean;

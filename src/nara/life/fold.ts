@@ -92,6 +92,11 @@ export interface FoldedLife {
 
 /** How long evidence shows a nara online (docs/reference/protocol/presence-and-life.md §5). */
 export const provenOnlineMs = 300_000;
+/**
+ * Time between two pieces of evidence. One may be lost, and 30 s are left for slow timers and
+ * networks.
+ */
+export const evidencePeriodMs = 125_000;
 /** A nara that wakes sends evidence before its hey_there. An observer that woke with it may have missed that. */
 const listenedBeforeRestartMs = 60_000;
 

@@ -82,7 +82,8 @@ export interface LivesDeps {
   readonly ledger: Pick<Ledger, "about" | "isTrusted" | "onAdd">;
   readonly listening: Listening;
   readonly tierOf: TierOf;
-  hasGuides(): boolean;
+  /** See `GuidePolicy` in trust/trust.ts. */
+  reconstructsLives(): boolean;
   /** Whether this nara can fetch reports. If not, it never concludes that nobody knows an earlier start. */
   canAskOthers(): boolean;
   /** The longest silence of this nara that still counts as online. */
@@ -198,14 +199,15 @@ export function createLives(deps: LivesDeps): Lives {
       );
 
   const isOpenToWitnesses = ({ metAtMs }: Watched, atMs: number): boolean =>
-    atMs - Math.max(metAtMs, deps.hasGuides() ? 0 : listening.lastGap().toMs) < evidenceKeptMs;
+    atMs - Math.max(metAtMs, deps.reconstructsLives() ? listening.lastGap().toMs : 0) <
+    evidenceKeptMs;
 
   /** Fills the silence around the latest gap, or the time before the first meeting, from reports. */
   const adoptReports = (name: string, one: Watched): void => {
-    const hasGuides = deps.hasGuides();
+    const reconstructs = deps.reconstructsLives();
     const isFromGuides = one.evidence.some(({ kind }) => kind === "guides");
-    if (hasGuides && (isFromGuides || one.summary.lastSeenMs > 0)) return;
-    const gapFromMs = hasGuides ? -Infinity : listening.lastGap().fromMs;
+    if (!reconstructs && (isFromGuides || one.summary.lastSeenMs > 0)) return;
+    const gapFromMs = reconstructs ? listening.lastGap().fromMs : -Infinity;
     const isAfterGap = one.metAtMs >= gapFromMs;
     const before = isAfterGap ? [] : one.evidence.filter(({ atMs }) => atMs <= gapFromMs);
     const after = one.evidence.slice(before.length).filter(isSign);
@@ -217,11 +219,11 @@ export function createLives(deps: LivesDeps): Lives {
       emitter === me && kind === "observation" && msOf(tsNs) >= untilMs;
     // Guides have been listening, so they would have reported a true old arrival.
     const isOwnWord = ({ emitter, kind }: SyncEvent): boolean =>
-      hasGuides && emitter === name && name !== me && kind !== "chau" && kind !== "observation";
+      !reconstructs && emitter === name && name !== me && kind !== "chau" && kind !== "observation";
     const events = believedEventsAbout(name).filter((one) => !isFeedback(one) && !isOwnWord(one));
     const isStillRunning = next !== undefined && next.kind !== "hey-there";
     const past = pastFromReports({ name, known, untilMs, isStillRunning }, events);
-    const heyTheres = hasGuides ? [] : events.filter((one) => isHeyThereOf(name, one));
+    const heyTheres = reconstructs ? events.filter((one) => isHeyThereOf(name, one)) : [];
     const firstMs = Math.min(...heyTheres.map(({ tsNs }) => msOf(tsNs)), untilMs);
     // A nara repeats its hey_there after each reconnect, so one from after the first meeting is not its start.
     const isStart = firstMs < untilMs && firstMs <= one.metAtMs;
@@ -296,7 +298,7 @@ export function createLives(deps: LivesDeps): Lives {
       withNews.add(name);
     },
     restore(name, summary) {
-      // It does not fold, because the services that know the patience may not be set up yet.
+      // It does not fold yet, because the timeout depends on addresses that are still unknown.
       watched.set(name, { ...watch(name), summary, folded: summary, untilEvidence: undefined });
       changed.add(name);
     },

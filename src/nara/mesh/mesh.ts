@@ -2,26 +2,26 @@
  * What services use of the mesh: requests to peers, the addresses of peers, and the address of this
  * nara.
  */
+import { type ErrorLog, isolated } from "../base/listeners.ts";
 import type { MeshHint, MeshHints, MeshTransport } from "../base/ports.ts";
-import type { TierOf } from "../base/tiers.ts";
 import { type Neighbour, reachableNeighbours } from "../neighbours/neighbour.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import { createMeshClient, type MeshClientDeps } from "./client.ts";
-import { createPeerRegistry } from "./peers.ts";
+import type { PeerRegistry } from "./peers.ts";
 import { createKeyResolver } from "./resolve-key.ts";
 
 export type Mesh = ReturnType<typeof createMesh>;
 
 export interface MeshDeps extends Omit<MeshClientDeps, "send" | "peers"> {
   readonly transport: MeshTransport;
-  readonly tierOf: TierOf;
+  readonly peers: PeerRegistry;
+  readonly log: ErrorLog;
   readonly keyring: Pick<Keyring, "keyOf" | "confirm" | "pin">;
   neighbours(): readonly Neighbour[];
 }
 
 export function createMesh(deps: MeshDeps) {
-  const { transport, me, clock, keyring } = deps;
-  const peers = createPeerRegistry(deps.tierOf);
+  const { transport, me, clock, keyring, peers } = deps;
   const client = createMeshClient({
     ...deps,
     send: transport.send,
@@ -65,6 +65,6 @@ export function createMesh(deps: MeshDeps) {
     /** Why this nara cannot be called at the moment, for people; "" if it can be called. */
     trouble: transport.trouble,
     /** Calls `listener` when `address`, `trouble` or `guides` has changed. */
-    onChange: transport.onChange,
+    onChange: (listener: () => void) => transport.onChange(isolated(listener, deps.log)),
   };
 }

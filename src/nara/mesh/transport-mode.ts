@@ -10,7 +10,7 @@
  * A nara answers the requests of others in all modes. (docs/reference/protocol/presence-and-life.md §1 Modes;
  * docs/reference/protocol/events-and-ledger.md §7 Round)
  */
-import { createListeners } from "../base/listeners.ts";
+import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import type { Cancel } from "../base/ports.ts";
 
 /** `auto` means hybrid while others can call this nara, and mqtt while they cannot. */
@@ -34,8 +34,8 @@ export interface TransportParts {
   onAddressChange(listener: () => void): Cancel;
 }
 
-export function createTransport(parts: TransportParts): Transport {
-  const changes = createListeners<void>();
+export function createTransport(parts: TransportParts, log?: ErrorLog): Transport {
+  const changes = createListeners<void>(log);
   let { chosen } = parts;
 
   const mode = (): TransportMode => {

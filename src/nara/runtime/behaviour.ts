@@ -149,13 +149,10 @@ export type CallRefusal =
 
 export type CallOutcome<Answer = unknown> = Outcome<Message<Answer>, CallRefusal>;
 
-/** The arguments of {@link behaviour}. Some of them have defaults. */
-export type BehaviourParts<Payload> = Pick<Behaviour<Payload>, "envelope" | "emit" | "receive"> &
-  Partial<Omit<Behaviour<Payload>, "kind" | "type">>;
-
 export function behaviour<Payload>(
   kind: string,
-  parts: BehaviourParts<Payload>,
+  options: Pick<Behaviour<Payload>, "envelope" | "emit" | "receive"> &
+    Partial<Omit<Behaviour<Payload>, "kind" | "type">>,
 ): Behaviour<Payload> {
   return {
     type: "message",
@@ -163,30 +160,20 @@ export function behaviour<Payload>(
     plaza: undefined,
     isRetried: false,
     alsoOverPlaza: false,
-    ...parts,
+    ...options,
   };
 }
 
 // ── Stages: the steps of a behaviour's way out and in ─────────────────────────────────────────
 
-export type StageResult =
-  /** Continue with the next stage. An emit stage may replace the message with `message`. */
-  | { readonly type: "continue"; readonly message?: Message }
-  /**
-   * The message is refused for a known reason, which is counted. This is not an error. If there is
-   * a `missingId`, the inbox may keep the message and check it again later.
-   */
-  | ({ readonly type: "drop" } & Refusal)
-  /** An error in this program. It is logged and returned. */
-  | { readonly type: "fail"; readonly error: string };
+/**
+ * The result of a receive stage: undefined to continue, or why the message is dropped. A drop is counted, and is
+ * no error. If there is a `missingId`, the inbox may postpone the message and check it again later.
+ */
+export type StageResult = Refusal | undefined;
 
-export const proceed: StageResult = { type: "continue" };
-export const drop = (reason: DropReason, missingId?: string): StageResult => ({
-  type: "drop",
-  reason,
-  missingId,
-});
-export const fail = (error: string): StageResult => ({ type: "fail", error });
+export const proceed: StageResult = undefined;
+export const drop = (reason: DropReason, missingId?: string): Refusal => ({ reason, missingId });
 
 /** The identity of this nara for stages and services, without its secret seed. */
 export interface Self {
@@ -229,8 +216,6 @@ export interface EmitTools {
    * the behaviour allows it. If that fails, the call that it belongs to fails, too.
    */
   sendToPeer(message: Message, behaviour: Behaviour): void;
-  /** Calls this nara's handlers for this kind of message. */
-  deliver(message: Message): void;
 }
 
 export interface ReceiveContext {
@@ -245,7 +230,8 @@ export interface ReceiveContext {
 
 export interface EmitStage {
   readonly name: string;
-  run(context: { message: Message; behaviour: Behaviour; tools: EmitTools }): StageResult;
+  /** Returns the message for the next stage. @throws if it cannot be sent */
+  run(context: { message: Message; behaviour: Behaviour; tools: EmitTools }): Message;
 }
 
 export interface ReceiveStage {

@@ -1,7 +1,7 @@
 /** Signs and sends the events and messages of this nara. */
 
 import { accept, errorMessage, type Outcome, refuse } from "../base/outcome.ts";
-import type { Cancel, Clock, KeyPair } from "../base/ports.ts";
+import type { Cancel, Clock, KeyPair, Logger } from "../base/ports.ts";
 import { retry } from "../base/retry.ts";
 import { utf8 } from "../codec/utf8.ts";
 import {
@@ -24,19 +24,14 @@ import {
   type CallOutcome,
   type CallRefusal,
   type Draft,
-  type EmitStage,
   type EmitTools,
   type EventBehaviour,
-  fail,
   frozen,
   type Message,
   namePrefix,
   type Registry,
   type Self,
-  type StageResult,
 } from "./behaviour.ts";
-import type { Handlers } from "./handlers.ts";
-import type { Logger } from "./log.ts";
 import type { Memory } from "./memory.ts";
 import { type PlazaConnection, peerTopic } from "./plaza-connection.ts";
 import type { Addressee, EmitEventOptions, EmitOptions, ServiceContext } from "./service.ts";
@@ -52,7 +47,6 @@ export interface EmitterDeps {
   readonly calls: Calls;
   readonly connection: Pick<PlazaConnection, "publish">;
   readonly mesh: Pick<Mesh, "peers" | "client">;
-  readonly messageHandlers: Handlers<[Message]>;
   readonly log: Logger;
   /** In read-only mode, a nara only sends answers. */
   isReadOnly(): boolean;
@@ -90,7 +84,6 @@ export function createEmitter(deps: EmitterDeps): Emitter {
         calls.cancel(callId(message.id, message.to), { type: "not-sent", why });
       });
     },
-    deliver: (message) => deps.messageHandlers.deliver(message.kind, message),
   };
 
   const refusalToEmit = (behaviour: AnyBehaviour, isAnswer: boolean): string | undefined => {
@@ -164,29 +157,16 @@ export function createEmitter(deps: EmitterDeps): Emitter {
     const why = refusalToEmit(behaviour, draft.inReplyTo !== "");
     if (why !== undefined) return refuse(why);
     const id = behaviour.envelope.id(draft);
-    let message: Message<Payload> = frozen({ ...draft, id, contentKey: "", signature: "" });
-    for (const stage of behaviour.emit) {
-      const result = runStage(stage, message, behaviour);
-      if (result.type === "drop") {
-        drops.count(result.reason);
-        return refuse(result.reason);
-      }
-      if (result.type === "fail") {
-        log.warn(`${behaviour.kind} was not sent: ${result.error}`);
-        return refuse(result.error);
-      }
-      // A stage only replaces a message by a more complete copy, so its payload keeps its type.
-      if (result.message !== undefined) message = frozen(result.message as Message<Payload>);
-    }
-    return accept(message);
-  };
-
-  const runStage = (stage: EmitStage, message: Message, behaviour: Behaviour): StageResult => {
+    let message: Message = frozen({ ...draft, id, contentKey: "", signature: "" });
     try {
-      return stage.run({ message, behaviour, tools });
+      for (const stage of behaviour.emit)
+        message = frozen(stage.run({ message, behaviour, tools }));
     } catch (error) {
-      return fail(`${stage.name}: ${errorMessage(error)}`);
+      log.warn(`${behaviour.kind} was not sent: ${errorMessage(error)}`);
+      return refuse(errorMessage(error));
     }
+    // A stage only replaces a message by a more complete copy, so its payload keeps its type.
+    return accept(message as Message<Payload>);
   };
 
   const emit = (

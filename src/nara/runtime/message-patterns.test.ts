@@ -3,7 +3,7 @@ import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { raw, struct, text } from "../codec/go-types.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { createMockRuntime } from "../testing/mock-runtime.ts";
-import { ephemeral, local, meshRequest, messageId, runtimeMessage } from "./message-patterns.ts";
+import { ephemeral, meshRequest, messageId, runtimeMessage } from "./message-patterns.ts";
 import { builtInService } from "./service.ts";
 
 const crypto = createNobleCrypto();
@@ -50,10 +50,10 @@ test.for([
   },
 );
 
-/** A nara that has one public and one local kind of message. */
+/** A nara that has one kind of message for the plaza, and one for the mesh. */
 async function startListener() {
   const rumour = ephemeral("rumour", words, { topic: "nara/plaza/rumour", perMinute: 10 });
-  const thought = local("thought", words);
+  const thought = meshRequest("thought", words, { perMinute: 10 });
   const heard: string[] = [];
   const listener = builtInService({
     name: "listener",
@@ -77,12 +77,6 @@ test("a message on the topic of another kind is refused", async () => {
   await mock.clock.advance(1000);
   expect(heard).toEqual(["rumour"]);
   expect(mock.runtime.drops.of("wrong_topic")).toBe(1);
-});
-
-test("another nara cannot send a local message", async () => {
-  const { mock, thought, heard } = await startListener();
-  await mock.deliver(mock.peer("bob"), thought, hello);
-  expect(heard).toEqual([]);
 });
 
 const envelope = runtimeMessage({ 1: raw });

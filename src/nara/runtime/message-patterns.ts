@@ -6,7 +6,6 @@
  * |---|---|
  * | `meshRequest` | is sent to one nara over the mesh. With `alsoOverPlaza`, naras without a mesh get it, too |
  * | `ephemeral` | is published on the plaza, and nobody remembers it |
- * | `local` | goes from one service to another one in the same nara |
  *
  * Messages that naras remember are events. `storedEvent` declares them (events/event-kind.ts).
  */
@@ -28,7 +27,6 @@ import {
   behaviour,
   type Decoded,
   type Draft,
-  drop,
   type Envelope,
   type Message,
   type ReceiveStage,
@@ -44,7 +42,6 @@ import {
   pinsId,
   rateLimited,
   signed,
-  toListeners,
   toPeer,
   toPlaza,
   verified,
@@ -68,7 +65,13 @@ const checks = ({
   perMinute,
   maxAgeMs = Number.POSITIVE_INFINITY,
 }: CheckOptions): readonly ReceiveStage[] => [
-  ...[notRetained, notMyOwn, forMe, verified(byName), notFromFuture, pinsId, once],
+  notRetained,
+  notMyOwn,
+  forMe,
+  verified(byName),
+  notFromFuture,
+  pinsId,
+  once,
   rateLimited(perMinute),
   notOlderThan(maxAgeMs),
 ];
@@ -108,13 +111,6 @@ export const ephemeral = <Payload>(
     plaza: { filter: options.topic, topic: () => options.topic, qos: 0 },
     emit: [signed, toPlaza],
     receive: [...(options.first ? [options.first] : []), ...checks(options)],
-  });
-
-export const local = <Payload>(kind: string, payload: GoType<Payload>): Behaviour<Payload> =>
-  behaviour(kind, {
-    envelope: runtimeMessage({ 1: payload }),
-    emit: [toListeners],
-    receive: [{ name: "local", prepare: () => drop("unknown_kind") }],
   });
 
 const idLength = 16;

@@ -12,12 +12,13 @@
  *
  * Lists of events, such as zines, are decoded by the mesh and join this path at the intake.
  */
-
 import { BoundedMap } from "../base/bounded-map.ts";
 import type { DropReason } from "../base/drops.ts";
 import { maxFrameBytes } from "../base/limits.ts";
+import { createListeners, type Listeners } from "../base/listeners.ts";
 import {
   type Crypto,
+  type Logger,
   noSharing,
   type PlazaFrame,
   type Ports,
@@ -41,13 +42,10 @@ import {
   type ReceiveStage,
   type Registry,
   type Self,
-  type StageResult,
   type StageTools,
 } from "./behaviour.ts";
 import type { Calls } from "./emitter.ts";
-import type { Handlers } from "./handlers.ts";
 import { createInbox, dropped, type OpenedText, type Refused, type Verdict } from "./inbox.ts";
-import type { Logger } from "./log.ts";
 import type { Memory } from "./memory.ts";
 import { createEchoes, peerTopic } from "./plaza-connection.ts";
 import type { EventArrival, Preview } from "./service.ts";
@@ -59,12 +57,12 @@ export interface ReceiverDeps {
   readonly memory: Memory;
   readonly registry: Registry;
   readonly calls: Pick<Calls, "answer">;
-  readonly eventHandlers: Handlers<[SyncEvent, EventArrival]>;
-  readonly messageHandlers: Handlers<[Message]>;
   readonly log: Logger;
   /** An event has arrived over the mesh, and the key of its author is unknown. */
   readonly onMissingKey?: ((name: string) => void) | undefined;
 }
+
+export type HandlerArguments = [SyncEvent, EventArrival] | [Message];
 
 /** Verified ids that are remembered to detect duplicates, besides those in the ledger. */
 const maxVerifiedIds = 30_000;
@@ -74,11 +72,13 @@ const maxRateKeys = 5000;
 const previewBytes = 1024;
 
 export function createReceiver(deps: ReceiverDeps) {
-  const { me, memory, registry, calls, eventHandlers, messageHandlers, log } = deps;
+  const { me, memory, registry, calls, log } = deps;
   const { clock, crypto, erasures, sharing = noSharing } = deps.ports;
   const { keyring, drops } = memory;
   const { tierOf } = memory.trust;
   const noteSkew = memory.clockSkew.note;
+  /** The handlers of each kind of event or message. */
+  const handlers = new Map<string, Listeners<HandlerArguments>>();
   const previews = new Map<string, Preview>();
   const verifiedIds = new BoundedMap<string, true>(maxVerifiedIds);
   const countMessage = createRateLimit(clock, maxRateKeys);
@@ -115,7 +115,7 @@ export function createReceiver(deps: ReceiverDeps) {
     countDrop: drops.count,
     onTaken({ event, source, claimedId }) {
       memory.eventListeners.notify(event);
-      eventHandlers.deliver(event.kind, event, { source, claimedId });
+      handlers.get(event.kind)?.notify([event, { source, claimedId }]);
     },
   });
 
@@ -258,9 +258,10 @@ export function createReceiver(deps: ReceiverDeps) {
   const dispatch = (message: Message): Verdict => {
     const isResponse = message.inReplyTo !== "";
     if (isResponse && calls.answer(message)) return accepted;
-    if (message.version !== 1 || !messageHandlers.has(message.kind))
+    const handlersOfKind = handlers.get(message.kind);
+    if (message.version !== 1 || handlersOfKind === undefined)
       return dropped(isResponse ? "stale" : "no_handler");
-    messageHandlers.deliver(message.kind, message);
+    handlersOfKind.notify([message]);
     return accepted;
   };
 
@@ -268,6 +269,12 @@ export function createReceiver(deps: ReceiverDeps) {
     intake,
     verifier,
     receiveFrame,
+    /** Registers a handler for one kind of event or message. */
+    on({ kind }: AnyBehaviour, handler: (...args: HandlerArguments) => void): void {
+      const handlersOfKind = handlers.get(kind) ?? createListeners(log);
+      handlersOfKind.add((args) => handler(...args));
+      handlers.set(kind, handlersOfKind);
+    },
     /** Handles a runtime message that was received over the mesh. */
     receiveFromPeer: (text: string) => receiveRuntimeMessage(text, { path: "mesh" }),
     preview: ({ kind }: AnyBehaviour, preview: Preview) => void previews.set(kind, preview),
@@ -288,8 +295,8 @@ function prepareStages(
 ): Refused | undefined {
   try {
     for (const stage of stages) {
-      const refused = refusalOf(stage.prepare?.(context));
-      if (refused !== undefined) return refused;
+      const refusal = stage.prepare?.(context);
+      if (refusal !== undefined) return dropped(refusal.reason, refusal.missingId);
     }
     return undefined;
   } catch {
@@ -303,15 +310,10 @@ async function runStages(
   context: ReceiveContext,
 ): Promise<Refused | undefined> {
   for (const stage of stages) {
-    const refused = refusalOf(await stage.run?.(context));
-    if (refused !== undefined) return refused;
+    const refusal = await stage.run?.(context);
+    if (refusal !== undefined) return dropped(refusal.reason, refusal.missingId);
   }
   return undefined;
-}
-
-function refusalOf(result: StageResult | undefined): Refused | undefined {
-  if (result?.type === "drop") return dropped(result.reason, result.missingId);
-  return result?.type === "fail" ? { type: "failed", error: result.error } : undefined;
 }
 
 /** Collects the signatures that are requested in one turn of the event loop, and verifies them together. */

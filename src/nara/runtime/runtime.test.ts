@@ -1,12 +1,6 @@
 import { expect, test } from "vitest";
-import {
-  sampleStash,
-  stashAck,
-  stashRecovered,
-  stashStore,
-} from "../../../tests/support/sample-stash.ts";
+import { sampleStash, stashAck, stashStore } from "../../../tests/support/sample-stash.ts";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
-import { accept, refuse } from "../base/outcome.ts";
 import type { Crypto } from "../base/ports.ts";
 import { decodeBase64 } from "../codec/base64.ts";
 import { createMockRuntime } from "../testing/mock-runtime.ts";
@@ -31,22 +25,6 @@ test("a store message is handled, and its sender gets an acknowledgement", async
   expect(mock.sent).toHaveLength(1);
   expect(mock.sent[0]?.toId).toBe(bob.id);
   expect(mock.sent[0]?.text).toContain('"success":true');
-});
-
-test("a local message reaches all services with a handler for it", async () => {
-  const stash = sampleStash();
-  const heard: number[] = [];
-  const other = builtInService({
-    name: "other",
-    setup(nara) {
-      nara.on(stashRecovered, ({ payload }) => void heard.push(payload.count));
-      return {};
-    },
-  });
-  createMockRuntime({ services: [stash.service, other], crypto });
-  stash.recovered(0);
-  stash.recovered(7);
-  expect(heard).toEqual([0, 7]);
 });
 
 test("the same content at the same time has the same id; any change gives another", () => {
@@ -193,7 +171,7 @@ test("when one service cannot start, those before it are stopped, in reverse", a
       setup: () => ({
         start() {
           diary.push(`${name} starts`);
-          return starts ? accept(undefined) : refuse("no coffee");
+          if (!starts) throw new Error("no coffee");
         },
         stop: () => void diary.push(`${name} stops`),
       }),

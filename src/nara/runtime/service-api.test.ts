@@ -116,3 +116,12 @@ test("a test can replace a needed service", () => {
   });
   expect(runtime.apiOf(dependant).text).toBe("stub");
 });
+
+test("the context of a service has no internals, also at run time", () => {
+  const curious = service({ name: "curious", setup: (nara) => ({ nara }) });
+  const { nara } = createIdleNara([curious]).runtime.apiOf(curious);
+  expect(Object.keys(nara).sort().join(" ")).toBe(
+    "after answer call clock contact emit every isQuiet log me neighbours on open random seal texts userData viewChanged",
+  );
+  expect(Object.keys(nara.clock)).toEqual(["nowNs", "monotonicMs"]);
+});

@@ -12,10 +12,9 @@
  * Dependencies have no cycles. A service informs those that depend on it through listeners, such as
  * `presence.onNeighbourChange`.
  */
-
 import type { DropCounters, DropReason } from "../base/drops.ts";
 import type { Outcome } from "../base/outcome.ts";
-import type { Cancel, Clock, Crypto, KeyPair, Random } from "../base/ports.ts";
+import type { Cancel, Clock, Crypto, KeyPair, Logger, Random } from "../base/ports.ts";
 import type { ServerApi } from "../base/server-api.ts";
 import type { CurrentTexts, Wording, Words } from "../base/texts.ts";
 import type { EventKindName, Payloads, SyncEvent, SyncEventOf } from "../events/sync-event.ts";
@@ -43,7 +42,7 @@ import type {
   Message,
   Self,
 } from "./behaviour.ts";
-import type { Logger } from "./log.ts";
+import type { NeighbourStore } from "./memory.ts";
 import type { PlazaView } from "./plaza-connection.ts";
 import type { ServiceApi } from "./service-api.ts";
 import type { NaraSettings } from "./settings.ts";
@@ -111,19 +110,11 @@ export interface TimelineNote {
   readonly isChallenger?: boolean;
 }
 
-/** The part of the context that the runtime gets from the rest of the nara. */
-export interface Surroundings {
-  /** All known naras, in the order in which they became known. */
-  neighbours(): readonly Neighbour[];
-  /** Whether the nara has its quiet hours or is read-only. It should then begin nothing by itself. */
-  isQuiet(): boolean;
-}
-
 /**
  * What every service can use. In services, this object is called `nara`. `seal` and `open` encrypt and
  * decrypt data that others keep for this nara.
  */
-export interface PublicContext extends Pick<Vault, "seal" | "open">, Surroundings {
+export interface PublicContext extends Pick<Vault, "seal" | "open"> {
   readonly me: Self;
   readonly clock: Pick<Clock, "nowNs" | "monotonicMs">;
   readonly random: Random;
@@ -132,6 +123,10 @@ export interface PublicContext extends Pick<Vault, "seal" | "open">, Surrounding
   readonly texts: CurrentTexts;
   /** What the user has made. It is persisted on the device, and synced. */
   readonly userData: UserData;
+  /** All known naras, in the order in which they became known. */
+  neighbours(): readonly Neighbour[];
+  /** Whether the nara has its quiet hours or is read-only. It should then begin nothing by itself. */
+  isQuiet(): boolean;
   /**
    * Registers a handler for the events of others. They are verified and remembered before it is
    * called.
@@ -201,6 +196,7 @@ export interface ServiceContext extends PublicContext {
   readonly trust: Trust;
   /** Who is online, and how each nara has lived. */
   readonly lives: Lives;
+  readonly neighbourStore: NeighbourStore;
   /** When this nara could not receive messages. */
   readonly listening: Listening;
   /** Sends requests to single peers. */
@@ -244,6 +240,8 @@ export interface ServiceContext extends PublicContext {
   onPlazaOpen(listener: () => void): void;
   /** Only for residents: their server has erased this nara. Its key, life and events are forgotten already. */
   onErased(listener: (name: string) => void): void;
+  /** A service is about to send to this nara (`contact`). */
+  onContact(listener: (name: string) => void): void;
   plazaIsOpen(): boolean;
   plaza(): PlazaView;
   onPlazaChange(listener: (plaza: PlazaView) => void): void;
@@ -266,9 +264,9 @@ export interface ServiceContext extends PublicContext {
   register<Registered extends Behaviour>(behaviour: Registered): Registered;
 }
 
-/** What the runtime uses of the result of `setup`. If `start` refuses, all services are stopped. */
+/** What the runtime uses of the result of `setup`. If `start` throws, all services are stopped. */
 export interface ServiceLifecycle extends ServiceApi {
-  start?(): Outcome<void> | undefined | Promise<Outcome<void> | undefined>;
+  start?(): void | Promise<void>;
   /** Called once, also if a later service could not start. */
   stop?(): void | Promise<void>;
 }
@@ -314,4 +312,33 @@ export const builtInService = <Api extends object, Needed extends Needs>(
 /** Declares a service that uses only the public context (docs/tutorials/writing-a-service.md). */
 export const service = <Api extends object, Needed extends Needs>(
   declared: ServiceDeclaration<Api, Needed, PublicContext>,
-): Service<Api> => declared;
+): Service<Api> => ({
+  ...declared,
+  setup: (nara, needed) => declared.setup(withoutInternals(nara), needed),
+});
+
+/** Plain JavaScript ignores types, so the internals must be absent at run time too. */
+function withoutInternals(nara: ServiceContext): PublicContext {
+  const { me, clock, random, log, texts, userData, neighbours, isQuiet, seal, open } = nara;
+  const { on, emit, contact, call, answer, after, every, viewChanged } = nara;
+  return {
+    me,
+    clock: { nowNs: clock.nowNs, monotonicMs: clock.monotonicMs },
+    random,
+    log,
+    texts,
+    userData,
+    neighbours,
+    isQuiet,
+    seal,
+    open,
+    on,
+    emit,
+    contact,
+    call,
+    answer,
+    after,
+    every,
+    viewChanged,
+  };
+}

@@ -1,8 +1,8 @@
 /** What a host decides about its nara. Built-in services read it from `nara.settings`. */
-import type { MeshTransport } from "../base/ports.ts";
+import { createLogger, type Ports } from "../base/ports.ts";
 import { type HostInfo, type MemoryProfile, memoryProfile, unknownHost } from "../identity/host.ts";
 import type { Identity } from "../identity/identity.ts";
-import { type Manners, openManners } from "../identity/manners.ts";
+import { isQuiet, type Manners, openManners } from "../identity/manners.ts";
 import type { Life } from "../life/lives.ts";
 import { createTransport, type TransportChoice } from "../mesh/transport-mode.ts";
 
@@ -45,22 +45,31 @@ export interface SettingsOptions {
 /** `memory`, `manners` and the mode of `transport` change while the nara runs, so read them at each use. */
 export type NaraSettings = ReturnType<typeof createSettings>;
 
-export const createSettings = (
+export function createSettings(
   options: SettingsOptions,
   { isNewborn }: Pick<Identity, "isNewborn">,
-  mesh: Pick<MeshTransport, "address" | "onChange">,
-) => ({
-  memory: options.memory ?? memoryProfile("short"),
-  manners: options.manners ?? openManners,
-  transport: createTransport({
-    chosen: options.transport ?? "auto",
-    address: mesh.address,
-    onAddressChange: mesh.onChange,
-  }),
-  host: options.host ?? unknownHost,
-  checkpointSchedule: options.checkpointSchedule ?? "daily",
-  mayHaveNote: options.mayHaveNote ?? !isNewborn,
-  hidesStrangers: options.hidesStrangers ?? (() => false),
-  earlierLife: options.earlierLife,
-  onReplaced: options.onReplaced,
-});
+  { mesh, log }: Pick<Ports, "mesh" | "log">,
+) {
+  const settings = {
+    memory: options.memory ?? memoryProfile("short"),
+    manners: options.manners ?? openManners,
+    transport: createTransport(
+      {
+        chosen: options.transport ?? "auto",
+        address: mesh.address,
+        onAddressChange: mesh.onChange,
+      },
+      createLogger(log, "transport"),
+    ),
+    host: options.host ?? unknownHost,
+    checkpointSchedule: options.checkpointSchedule ?? "daily",
+    mayHaveNote: options.mayHaveNote ?? !isNewborn,
+    hidesStrangers: options.hidesStrangers ?? (() => false),
+    earlierLife: options.earlierLife,
+    onReplaced: options.onReplaced,
+    /** Whether the nara is read-only or has its quiet hours. */
+    isQuiet: (): boolean =>
+      settings.manners.readOnly || isQuiet(settings.manners, settings.host.minuteOfDay()),
+  };
+  return settings;
+}

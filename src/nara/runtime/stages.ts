@@ -11,7 +11,6 @@ import type { Keyring } from "../trust/keyring.ts";
 import {
   drop,
   type EmitStage,
-  fail,
   type Message,
   namePrefix,
   proceed,
@@ -26,7 +25,7 @@ export const signed: EmitStage = {
   name: "sign",
   run({ message, behaviour, tools }) {
     const signature = tools.keyPair.sign(behaviour.envelope.signedBytes(message));
-    return { type: "continue", message: { ...message, signature: encodeBase64(signature) } };
+    return { ...message, signature: encodeBase64(signature) };
   },
 };
 
@@ -35,9 +34,9 @@ export const toPlaza: EmitStage = {
   name: "transport: plaza",
   run({ message, behaviour, tools }) {
     const { plaza, envelope } = behaviour;
-    if (plaza === undefined) return fail(`${behaviour.kind} has no place on the plaza`);
+    if (plaza === undefined) throw new Error(`${behaviour.kind} has no topic`);
     tools.publish(plaza.topic(message), envelope.encode(message), plaza.qos);
-    return proceed;
+    return message;
   },
 };
 
@@ -46,19 +45,10 @@ export const toPeer: EmitStage = {
   name: "transport: peer",
   run({ message, behaviour, tools }) {
     if (message.toId === "") {
-      return fail(`${message.kind} is for one peer, but names none (toId is empty)`);
+      throw new Error(`${message.kind} is for one peer, but names none (toId is empty)`);
     }
     tools.sendToPeer(message, behaviour);
-    return proceed;
-  },
-};
-
-/** Calls the handlers of this nara. Some kinds of messages are only used within one nara. */
-export const toListeners: EmitStage = {
-  name: "notify",
-  run({ message, tools }) {
-    tools.deliver(message);
-    return proceed;
+    return message;
   },
 };
 

@@ -3,6 +3,10 @@ import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { compareHands, hands } from "../base/hands.ts";
 import { english } from "../base/texts.ts";
+import { unknownHost } from "../identity/host.ts";
+import { openManners } from "../identity/manners.ts";
+import type { Neighbour } from "../neighbours/neighbour.ts";
+import { zeroStatus } from "../neighbours/status.ts";
 import { builtInService, type TimelineNote } from "../runtime/service.ts";
 import { createMockRuntime, type MockPeer, mockAddressOf } from "../testing/mock-runtime.ts";
 import { createSeededRandom } from "../testing/seeded-random.ts";
@@ -22,7 +26,7 @@ import {
   unseal,
 } from "./rock-paper-scissors.ts";
 
-function scene({ mood = true, claimedId = "" } = {}) {
+function scene({ mood = true } = {}) {
   const told: TimelineNote[] = [];
   const noteReader = builtInService({
     name: "note-reader",
@@ -34,8 +38,10 @@ function scene({ mood = true, claimedId = "" } = {}) {
   const mock = createMockRuntime({
     services: [rockPaperScissorsService, noteReader],
     crypto: createNobleCrypto(),
-    surroundings: { isQuiet: () => !mood },
-    onContact: () => claimedId,
+    settings: {
+      manners: { ...openManners, quietHours: mood ? null : { fromMinute: 0, toMinute: 60 } },
+      host: { ...unknownHost, minuteOfDay: () => 30 },
+    },
   });
   const game = {
     ...mock.commandsOf(rockPaperScissorsService),
@@ -181,7 +187,9 @@ test("the refusal distinguishes a nara that does not answer from one that cannot
 });
 
 test("a nara cannot play in the place of another one by putting its id into a howdy", async () => {
-  const its = scene({ claimedId: "bob-id-0000" });
+  const its = scene();
+  const carol = { name: "carol", status: { ...zeroStatus, id: its.bob.id } };
+  its.mock.runtime.neighbourStore.set("carol", carol as Neighbour);
   its.mock.runtime.keyring.pin("carol", "", its.mock.stranger("carol").publicKey);
   its.mock.runtime.mesh.peers.setProven("carol", mockAddressOf("carol"));
   const playing = its.game.play("carol", "rock");

@@ -1,6 +1,6 @@
 /** All services of a nara. A new one is one more line in this list. Pages import only its types. */
 
-import type { Service } from "../runtime/service.ts";
+import { builtInService, type Service } from "../runtime/service.ts";
 import type { CommandsOf, ViewsOf } from "../runtime/service-api.ts";
 import { abuseReportsService } from "./abuse-reports.ts";
 import { acquaintancesService } from "./acquaintances/acquaintances.ts";
@@ -29,6 +29,17 @@ import { preferencesService } from "./user-data/preferences.ts";
 import { recoveryKeysService } from "./user-data/recovery-keys.ts";
 import { syncService } from "./user-data/sync.ts";
 
+/** Informs presence about the stash. The specification requires that the stash itself needs no other service. */
+const stashStatusService = builtInService({
+  name: "stash-status",
+  needs: { stash: stashService, presence: presenceService },
+  setup(_nara, { stash, presence }) {
+    presence.contributeToStatus({ stash: stash.figures });
+    presence.retain(stash.keepsNoteOf);
+    return {};
+  },
+});
+
 /** They start in this order, and stop in reverse order. The order of `setup` follows from their `needs`. */
 const builtInServices = [
   oneDeviceService,
@@ -41,6 +52,7 @@ const builtInServices = [
   connectivityService,
   recallService,
   stashService,
+  stashStatusService,
   checkpointsService,
   syncService,
   preferencesService,

@@ -2,7 +2,7 @@
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { noMesh } from "../base/ports.ts";
 import { mintIdentity } from "../identity/identity.ts";
-import { createNara, type Nara, type NaraParts } from "../nara.ts";
+import { createNara, type Nara, type NaraDeps } from "../nara.ts";
 import type { Service } from "../runtime/service.ts";
 import { createInMemoryPlaza } from "./in-memory-plaza.ts";
 import { createSeededRandom } from "./seeded-random.ts";
@@ -11,7 +11,7 @@ import { createVirtualClock } from "./virtual-clock.ts";
 export function createIdleNara(
   extraServices: readonly Service[] = [],
   clock = createVirtualClock(),
-  overrides: Partial<NaraParts> = {},
+  overrides: Partial<NaraDeps> = {},
 ): Nara {
   const random = createSeededRandom(1);
   const { plaza } = createInMemoryPlaza({ clock });

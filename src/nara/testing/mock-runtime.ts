@@ -5,7 +5,7 @@
  */
 import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
 import { accept, refuse } from "../base/outcome.ts";
-import type { Crypto, KeyPair, LogLine, MeshTransport, Plaza } from "../base/ports.ts";
+import type { Crypto, KeyPair, LogLine, MeshTransport, Ports } from "../base/ports.ts";
 import { encodeBase64 } from "../codec/base64.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import {
@@ -22,7 +22,7 @@ import { createVault, type Vault } from "../identity/seal.ts";
 import { signResponse } from "../mesh/wire/auth.ts";
 import type { AnyBehaviour, Behaviour, Draft, EventBehaviour, Self } from "../runtime/behaviour.ts";
 import type { Verdict } from "../runtime/inbox.ts";
-import { createRuntime, type Runtime, type RuntimeParts } from "../runtime/runtime.ts";
+import { createRuntime, type Runtime } from "../runtime/runtime.ts";
 import type { Service } from "../runtime/service.ts";
 import { asMethods, type CommandsOf, readViews, type ViewsOf } from "../runtime/service-api.ts";
 import { createSettings, type SettingsOptions } from "../runtime/settings.ts";
@@ -65,7 +65,7 @@ export interface MockRuntime {
   ): Promise<Verdict>;
 }
 
-export interface MockRuntimeParts extends Pick<RuntimeParts, "surroundings" | "onContact"> {
+export interface MockRuntimeParts {
   readonly services: readonly Service[];
   /** Replacements for the services that they need. See {@link stub}. */
   readonly stubs?: readonly (readonly [Service, object])[];
@@ -144,25 +144,24 @@ export function createMockRuntime(parts: MockRuntimeParts): MockRuntime {
     trouble: () => "",
     onChange: () => () => {},
   };
-  const plazaPort: Plaza = plaza.plaza;
   const identity = mockIdentity(me, parts.personality);
+  const ports: Ports = {
+    clock,
+    random: createSeededRandom(1),
+    crypto: parts.crypto,
+    plaza: plaza.plaza,
+    mesh: parts.transport ?? transport,
+    log: (line) => void log.push(line),
+  };
   const runtime = createRuntime({
-    ...parts,
-    settings: createSettings(parts.settings ?? {}, identity, parts.transport ?? transport),
+    services: parts.services,
+    settings: createSettings(parts.settings ?? {}, identity, ports),
     stubs: new Map(parts.stubs),
-    ports: {
-      clock,
-      random: createSeededRandom(1),
-      crypto: parts.crypto,
-      plaza: plazaPort,
-      mesh: parts.transport ?? transport,
-      log: (line) => void log.push(line),
-    },
+    ports,
     keyPair: parts.keyPair ?? keyPairOf(me.name),
     vault: parts.vault ?? createVault(new Uint8Array(32), createSeededRandom(1)),
     me,
     identity,
-    capacity: 1000,
   });
 
   const stranger = (name: string): MockPeer => {

@@ -25,7 +25,7 @@ export function createWatchedLives(
     ledger,
     listening,
     tierOf: () => "trusted",
-    hasGuides: () => hasGuides,
+    reconstructsLives: () => !hasGuides,
     canAskOthers: () => true,
     patienceMsFor: () => patienceMs,
   });

@@ -73,7 +73,7 @@ export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebAp
     ledger,
     tierOf,
     listening: createListening(clock, () => true),
-    hasGuides: () => false,
+    reconstructsLives: () => true,
     canAskOthers: () => true,
     patienceMsFor: () => provenOnlineMs,
   });

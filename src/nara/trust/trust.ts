@@ -10,8 +10,41 @@
  * | new | all others |
  */
 import type { Clock, Guide } from "../base/ports.ts";
-import { type TierOf, trustTiers } from "../base/tiers.ts";
+import { type TierOf, type TrustTier, trustTiers } from "../base/tiers.ts";
 import type { Keyring } from "./keyring.ts";
+
+/** Everything that a nara does differently because it has guides, or is one. */
+export interface GuidePolicy {
+  /** Whether it reconstructs what it has missed of a life from reports and greetings. Otherwise guides tell it. */
+  readonly reconstructsLives: boolean;
+  /** Whether it signs reports about lives. Guides would report the same as the naras that they guide. */
+  readonly signsReports: boolean;
+  /** How much of the past it fetches (services/history/policy.ts). */
+  readonly history: "complete" | "latest";
+  /** Whether its zines to a nara of this tier must pass on news about lives (services/gossip/gossip.ts). */
+  gossipsLivesTo(tier: TrustTier): boolean;
+}
+
+const policies = {
+  withoutGuides: {
+    reconstructsLives: true,
+    signsReports: true,
+    history: "complete",
+    gossipsLivesTo: () => true,
+  },
+  guide: {
+    reconstructsLives: false,
+    signsReports: true,
+    history: "complete",
+    gossipsLivesTo: (tier) => tier === "guide",
+  },
+  guided: {
+    reconstructsLives: false,
+    signsReports: false,
+    history: "latest",
+    gossipsLivesTo: () => false,
+  },
+} as const satisfies Record<string, GuidePolicy>;
 
 export interface Trust {
   readonly tierOf: TierOf;
@@ -19,8 +52,8 @@ export interface Trust {
   mostTrustedFirst(one: string, other: string): number;
   /** This nara has no guides, and is in its first ten minutes with neighbours. It has nothing better to go by. */
   trustsEverybody(): boolean;
-  /** This nara has guides, and is none of them. They tell it the lives of all, and remember the past for it. */
-  isGuided(): boolean;
+  /** The relay names the guides when its tunnel opens, so read the policy at each use. */
+  policy(): GuidePolicy;
   /** Replaces the list of the naras that the guides trust. */
   setRecommended(naras: readonly Guide[]): void;
 }
@@ -65,7 +98,10 @@ export function createTrust({ me, clock, keyring, guides, onlineMinutesOf }: Tru
       trustTiers.indexOf(tierOf(other)) - trustTiers.indexOf(tierOf(one)) ||
       onlineMinutesOf(other) - onlineMinutesOf(one),
     trustsEverybody: () => guides().length === 0 && clock.monotonicMs() < trustsUntilMs,
-    isGuided: () => guides().length > 0 && tierOf(me) !== "guide",
+    policy() {
+      if (guides().length === 0) return policies.withoutGuides;
+      return tierOf(me) === "guide" ? policies.guide : policies.guided;
+    },
     setRecommended(naras) {
       keysOfRecommended = new Map(naras.map(({ name, publicKey }) => [name, publicKey]));
     },

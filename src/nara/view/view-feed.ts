@@ -26,7 +26,7 @@ export function createViewFeed(
    * `viewIntervalMs`. Changes in the meantime cause no further message.
    */
   const sendViews = (service: Service): void => {
-    if (watchers.isEmpty() || scheduled.has(service)) return;
+    if (watchers.size === 0 || scheduled.has(service)) return;
     const { viewIntervalMs = defaultViewIntervalMs } = service;
     const send = (): void => watchers.notify(readViews(runtime.apiOf(service)));
     if (viewIntervalMs === 0) {
@@ -44,7 +44,7 @@ export function createViewFeed(
 
   runtime.onViewChange(({ service, createPatch }) => {
     if (createPatch === undefined) return sendViews(service);
-    const patch = watchers.isEmpty() ? undefined : createPatch();
+    const patch = watchers.size === 0 ? undefined : createPatch();
     if (patch !== undefined) watchers.notify(patch);
   });
 

@@ -6,6 +6,7 @@
  */
 
 import type { DropReason } from "../base/drops.ts";
+import type { ErrorLog } from "../base/listeners.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
 import type { Outcome } from "../base/outcome.ts";
 import type { Clock, Crypto, MeshHeaders, MeshResponse } from "../base/ports.ts";
@@ -27,6 +28,8 @@ export type StashOfWebApi = Pick<Stash, "note" | "views" | "write">;
 
 /** Only `startJourney` and `stash` can change the nara. */
 export interface WebApiParts {
+  /** Gets the exceptions of stream listeners. */
+  readonly logger?: ErrorLog;
   readonly me: {
     readonly name: string;
     /** Base64. */

@@ -12,6 +12,7 @@
  * | `owner.ts` | `/world/start`, `/api/stash/*` |
  * | `web-api.ts` | `/`, for health checks, and `/events`, if the HTTP server can stream |
  */
+import { createListeners } from "../base/listeners.ts";
 import type { Cancel, MeshHandler } from "../base/ports.ts";
 import { goString } from "../codec/go-format.ts";
 import { describeEvent, type SyncEvent } from "../events/sync-event.ts";
@@ -108,8 +109,8 @@ export type Stream = ReturnType<typeof createStream>;
 /**
  * The stream of `/events`: new events as server-sent events (docs/reference/protocol/ui-and-api.md §b, SSE).
  */
-function createStream({ me, clock, ledger }: WebApiParts) {
-  const listeners = new Set<StreamListener>();
+function createStream({ me, clock, ledger, logger }: WebApiParts) {
+  const listeners = createListeners<string>(logger);
   let stopListening: Cancel = () => {};
 
   const isNews = (event: SyncEvent): boolean => {
@@ -136,16 +137,14 @@ function createStream({ me, clock, ledger }: WebApiParts) {
       if (listeners.size >= maxListeners) return undefined;
       if (listeners.size === 0) {
         stopListening = ledger.onAdd(({ event, proof }) => {
-          if (proof !== "proven" || !isNews(event)) return;
-          const text = eventText(event);
-          for (const other of listeners) other(text);
+          if (proof === "proven" && isNews(event)) listeners.notify(eventText(event));
         });
       }
-      const subscriber: StreamListener = (text) => listener(text);
-      listeners.add(subscriber);
-      subscriber(`event: connected\ndata: {"server":${goString(me.name)}}\n\n`);
+      const unsubscribe = listeners.add(listener);
+      listener(`event: connected\ndata: {"server":${goString(me.name)}}\n\n`);
       return () => {
-        if (listeners.delete(subscriber) && listeners.size === 0) stopListening();
+        unsubscribe();
+        if (listeners.size === 0) stopListening();
       };
     },
   };

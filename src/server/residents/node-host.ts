@@ -3,12 +3,12 @@ import { existsSync } from "node:fs";
 import { availableParallelism, hostname, loadavg, uptime } from "node:os";
 import type { HostFigures, HostInfo } from "../../nara/identity/host.ts";
 import { residentEndpoints } from "../../nara/mesh/endpoints/resident-endpoints.ts";
-import { createNara, type Nara, type NaraParts } from "../../nara/nara.ts";
+import { createNara, type Nara, type NaraDeps } from "../../nara/nara.ts";
 import { readTextFile } from "../base/file-system.ts";
 
 /** Creates a nara that lives in a server. It proposes its first checkpoint early, and can be a guide. */
 export const createResidentNara = (
-  deps: Omit<NaraParts, "checkpointSchedule" | "extraEndpoints">,
+  deps: Omit<NaraDeps, "checkpointSchedule" | "extraEndpoints">,
 ): Nara => createNara({ ...deps, checkpointSchedule: "early", extraEndpoints: residentEndpoints });
 
 const mib = 1024 * 1024;

@@ -8,7 +8,7 @@ import type { ApiError, ServerApi } from "../../nara/base/server-api.ts";
 import { type Texts, withDetail } from "../../nara/base/texts.ts";
 import type { MemoryProfile } from "../../nara/identity/host.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
-import type { Nara, NaraParts } from "../../nara/nara.ts";
+import type { Nara, NaraDeps } from "../../nara/nara.ts";
 import type { CommandsOf, ViewsOf } from "../../nara/runtime/service-api.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
 import { hasServer } from "../base/own-server.ts";
@@ -57,7 +57,7 @@ export interface NaraMaker {
   create(
     identity: Identity,
     settings: StartSettings,
-    continuation: Pick<NaraParts, "earlierLife" | "onReplaced"> & {
+    continuation: Pick<NaraDeps, "earlierLife" | "onReplaced"> & {
       /** The server reports that this nara has been erased. */
       onErased?(): void;
     },

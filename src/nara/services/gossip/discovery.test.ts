@@ -29,7 +29,6 @@ async function findBob(saysHeyThere: boolean) {
       return {
         start() {
           discovery.start();
-          return accept(undefined);
         },
       };
     },

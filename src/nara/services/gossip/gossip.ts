@@ -103,8 +103,7 @@ export const gossipService = builtInService({
 
     /** Evidence shows that the receiver is a nara of this program. */
     const needsOnlyDeeds = (receiver: string): boolean =>
-      nara.mesh.guides().length > 0 &&
-      (nara.trust.isGuided() || nara.trust.tierOf(receiver) !== "guide") &&
+      !nara.trust.policy().gossipsLivesTo(nara.trust.tierOf(receiver)) &&
       nara.ledger.targeting("social", receiver).some(({ payload }) => isEvidence(payload)) &&
       mode() !== "gossip" &&
       presence.neighbour(receiver)?.status.transportMode !== "gossip";

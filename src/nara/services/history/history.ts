@@ -25,7 +25,7 @@ import { zineSpanNs } from "../../sync/zine.ts";
 import { type Presence, presenceService } from "../presence/presence.ts";
 import { createGuideClient } from "./guides.ts";
 import { createPlazaExchange } from "./plaza-exchange.ts";
-import { bootSizesOf, jobs, policyFor } from "./policy.ts";
+import { bootSizesOf, historyPolicies, jobs } from "./policy.ts";
 import {
   answeringPeers,
   type Pulled,
@@ -86,8 +86,7 @@ export const historyService = builtInService({
     const plaza = createPlazaExchange(nara);
     const guides = createGuideClient(nara);
     const { onlineNames, callableNames, rankPeers } = createPeerSelection(nara, presence);
-    /** The relay names the guides when its tunnel opens, so the policy is not known at the start. */
-    const policy = () => policyFor(nara.trust);
+    const policy = () => historyPolicies[nara.trust.policy().history];
     const sizes = () => bootSizesOf(settings.memory.mode, nara.ledger.capacity);
     let isStopped = false;
 
@@ -121,7 +120,7 @@ export const historyService = builtInService({
     let state: RecoveryState = "searching";
     let eventCount = 0;
     const sources = new Set<string>();
-    const progress = createListeners<void>();
+    const progress = createListeners<void>(nara.log);
 
     const enter = (next: RecoveryState): void => {
       state = next;

@@ -6,7 +6,7 @@
 import { eventKinds } from "../../events/sync-event.ts";
 import type { MemoryMode } from "../../identity/host.ts";
 import { withoutEvidence } from "../../sync/event-filter.ts";
-import type { Trust } from "../../trust/trust.ts";
+import type { GuidePolicy } from "../../trust/trust.ts";
 import { type PullBudget, type Pulled, type PullJob, peersWith } from "./pull.ts";
 
 /** How much a nara fetches after its start. */
@@ -145,7 +145,7 @@ export interface HistoryPolicy {
 }
 
 /** The nara derives all lives from events, so it needs the whole history, from several peers. Guides do so too. */
-const withoutGuides: HistoryPolicy = {
+const complete: HistoryPolicy = {
   async fetchInitial(fetch, sizes) {
     const sampled = await fetch(jobs.samples(sizes));
     await fetch(jobs.history(sizes), peersWith(sampled, "partial"));
@@ -157,7 +157,7 @@ const withoutGuides: HistoryPolicy = {
 };
 
 /** Guides tell the nara all lives and keys, so it fetches only the latest events, for its user to see. */
-const withGuides: HistoryPolicy = {
+const latest: HistoryPolicy = {
   async fetchInitial(fetch, _sizes, online) {
     // The greetings have the addresses of the neighbours, and the social events their clout.
     for (const job of [jobs.greetings(online), jobs.recent(), jobs.cloutOfAll()]) {
@@ -170,5 +170,7 @@ const withGuides: HistoryPolicy = {
   waitsForMesh: true,
 };
 
-export const policyFor = (trust: Pick<Trust, "isGuided">): HistoryPolicy =>
-  trust.isGuided() ? withGuides : withoutGuides;
+export const historyPolicies = { complete, latest } satisfies Record<
+  GuidePolicy["history"],
+  HistoryPolicy
+>;

@@ -5,6 +5,7 @@
  * If others see no liveness evidence for 300 s, they call the nara MISSING, and count its next newspaper as a
  * restart. So a nara that nobody can ping sends evidence regularly (§5; docs/explanation/trust-and-life.md).
  */
+
 import type { DropReason } from "../../base/drops.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
@@ -12,7 +13,7 @@ import { createRateLimit } from "../../base/token-bucket.ts";
 import { chau, chauPayload, heyThere, heyTherePayload } from "../../events/presence.ts";
 import { evidencePayload, social } from "../../events/social.ts";
 import { encodeSyncEvent } from "../../events/sync-event.ts";
-import { provenOnlineMs } from "../../life/fold.ts";
+import { evidencePeriodMs, provenOnlineMs } from "../../life/fold.ts";
 import { buzzOf, newspaperIntervalS } from "../../neighbours/buzz.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
@@ -233,11 +234,6 @@ export function createAnnouncer(
   };
 }
 
-/**
- * Time between two pieces of evidence. One may be lost, and 30 s are left for slow timers and
- * networks.
- */
-export const evidencePeriodMs = 125_000;
 /**
  * Random difference in both directions, so that naras that started together do not send at the same
  * time.

@@ -20,13 +20,9 @@ export interface Neighbourhood {
 
 /** @param onChange gets undefined for a nara that was no neighbour before, or is none any more */
 export function createNeighbourhood(
-  { me, clock, keyring, lives }: Pick<ServiceContext, "me" | "clock" | "keyring" | "lives">,
+  { me, clock, keyring, lives, neighbourStore: neighbours }: ServiceContext,
   onChange: (name: string, before: Neighbour | undefined, after: Neighbour | undefined) => void,
 ): Neighbourhood {
-  const neighbours = new Map<string, Neighbour>();
-  /** The result of `all`, until a neighbour changes. It is read more often than that. */
-  let all: readonly Neighbour[] | undefined;
-
   const current = (name: string): Neighbour | undefined => {
     const publicKey = keyring.keyOf(name);
     if (name === me.name || publicKey === undefined || !lives.has(name)) return undefined;
@@ -43,25 +39,15 @@ export function createNeighbourhood(
     const [before, known] = [neighbours.get(name), current(name)];
     if (before === undefined && known === undefined) return;
     const after = known && { ...known, ...change?.(known) };
-    if (after === undefined) neighbours.delete(name);
-    else neighbours.set(name, after);
-    all = undefined;
+    neighbours.set(name, after);
     onChange(name, before, after);
     // The lives have forgotten others to make room for this one.
-    if (neighbours.size > maxLives) refresh();
+    if (neighbours.size() > maxLives) refresh();
   };
 
   const refresh = (): void => {
     for (const name of lives.takeChanged()) update(name);
   };
 
-  return {
-    get: (name) => neighbours.get(name),
-    all() {
-      all ??= [...neighbours.values()];
-      return all;
-    },
-    refresh,
-    update,
-  };
+  return { get: neighbours.get, all: neighbours.all, refresh, update };
 }

@@ -43,7 +43,7 @@ import { createNeighbourhood } from "./neighbourhood.ts";
 import { createNewspaperMemory } from "./newspaper.ts";
 import { createOwnState, type StatusSources } from "./own-state.ts";
 import { createReporter } from "./reporter.ts";
-import { checkOwnListening, createSilenceCheck, patienceMsFor } from "./silence.ts";
+import { checkOwnListening, createSilenceCheck } from "./silence.ts";
 import type { PresenceState, Sighting } from "./state.ts";
 
 const periodsMs = { ownState: 1000, lives: 5000, forgetting: 300_000 };
@@ -171,6 +171,9 @@ export const presenceService = builtInService({
     const hasJustReturned = (): boolean => listening.hadGapWithin(catchingUpMs);
 
     nara.onPlazaOpen(() => announcer.plazaOpened());
+    nara.onContact((name) => {
+      if (!settings.manners.readOnly) announcer.publishKeyFor(name);
+    });
     const stopWatchingMesh = mesh.onChange(() => announcer.meshChanged());
     return {
       own,
@@ -201,8 +204,6 @@ export const presenceService = builtInService({
         lives.takeContact(name, atS * 1000);
         updateAsSeen(state, name);
       },
-      /** The longest silence of a nara that still counts as online. */
-      patienceMsFor: (name: string) => patienceMsFor(state, name),
       /**
        * What this nara knows for certain about the presence of another one at this moment; "" if it may
        * be wrong. After its own chau it knows nothing, because others may stop together with it. After a
@@ -240,7 +241,6 @@ export const presenceService = builtInService({
         if (wasReadOnly && !manners.readOnly) announcer.endReadOnly();
         ownChanges.notify();
       },
-      publishKeyFor: announcer.publishKeyFor,
       /** To be called before `stop` if the nara goes on elsewhere. Nobody says chau for it then. */
       omitChau: announcer.omitChau,
       start() {

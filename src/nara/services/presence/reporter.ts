@@ -60,12 +60,11 @@ export function createReporter(nara: ServiceContext) {
     /** To be called every few seconds. */
     report(): void {
       signed = signed.filter(({ atNs }) => atNs > clock.nowNs() - zineSpanNs);
-      const isGuided = trust.isGuided();
-      const isInformed =
-        mesh.address() !== "" && !isGuided && listening.listenedForMs() >= informedAfterMs;
+      const isReporting = mesh.address() !== "" && trust.policy().signsReports;
+      const isInformed = isReporting && listening.listenedForMs() >= informedAfterMs;
       if (isInformed && !wasInformed) lives.names().forEach(note);
       wasInformed = isInformed;
-      if (isGuided || mesh.address() === "") unchecked.clear();
+      if (!isReporting) unchecked.clear();
       let left = maxReportsAtOnce;
       for (const name of [...unchecked].sort(trust.mostTrustedFirst)) {
         if (left === 0 && lives.has(name)) continue;

@@ -6,20 +6,10 @@
 import { msOf } from "../../base/nanoseconds.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { ping } from "../../events/ping.ts";
-import { isAbsent, provenOnlineMs } from "../../life/fold.ts";
+import { isAbsent } from "../../life/fold.ts";
 import { canCall, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
-import { evidencePeriodMs } from "./announcer.ts";
 import type { PresenceState } from "./state.ts";
 
-/** The longest silence that still counts as online. */
-const patienceMs = {
-  /** Go naras may publish nothing for five minutes, and their addresses may be out of reach. */
-  callable: provenOnlineMs + 30_000,
-  /** Two pieces of evidence in a row may be lost. */
-  uncallable: provenOnlineMs + 60_000 + evidencePeriodMs,
-  /** Zines arrive late (§5, Threshold). */
-  gossipOnly: 3_600_000,
-};
 /** A chau that is fetched after this silence still counts as evidence. */
 const callAfterMs = 240_000;
 const callAgainAfterMs = 45_000;
@@ -27,16 +17,6 @@ const callAgainAfterMs = 45_000;
 const echoAfterMs = 180_000;
 /** Invented naras that fall silent must not cause much traffic. */
 const perMinute = { calls: 60, questions: 6 };
-
-export function patienceMsFor(
-  { nara, neighbourhood, gossipsOnly }: PresenceState,
-  name: string,
-): number {
-  if (nara.mesh.address() === "") return patienceMs.uncallable;
-  if (gossipsOnly || neighbourhood.get(name)?.status.transportMode === "gossip")
-    return patienceMs.gossipOnly;
-  return canCall(nara, name) ? patienceMs.callable : patienceMs.uncallable;
-}
 
 /** A silence may be the fault of this nara. So it tests its own listening while a neighbour may become MISSING. */
 export function checkOwnListening({ nara, neighbourhood }: PresenceState): void {

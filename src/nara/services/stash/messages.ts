@@ -8,7 +8,6 @@
  * | stash:request | owner → confidant | please send the note back |
  * | stash:response | confidant → owner | the note, or that there is none. Also sent without a request when the owner returns |
  * | stash-refresh | owner → plaza | the owner is back, and asks its confidants for the note |
- * | stash:recovered | only within this nara | the note of this nara was recovered |
  *
  * Format: docs/reference/protocol/mesh-runtime-checkpoints.md §4. Stricter rules: docs/reference/differences.md, Stash.
  */
@@ -26,7 +25,7 @@ import {
 import { type JsonLimits, plazaLimits } from "../../codec/json-reader.ts";
 import { nonceLength, type Sealed } from "../../identity/seal.ts";
 import { type CallRefusal, drop, proceed } from "../../runtime/behaviour.ts";
-import { ephemeral, local, meshRequest } from "../../runtime/message-patterns.ts";
+import { ephemeral, meshRequest } from "../../runtime/message-patterns.ts";
 import type { Addressee, ServiceContext } from "../../runtime/service.ts";
 
 /** The fields have the order in which they are signed. Times are Unix seconds. */
@@ -138,14 +137,8 @@ export const createStashRefresh = (keepsFor: (ownerName: string) => boolean) =>
     },
   });
 
-/**
- * The plan of the reference has this message (docs/reference/differences.md, stash). No service
- * listens to it yet. `count`: recovered copies that could be decrypted.
- */
-export const stashRecovered = local("stash:recovered", struct({ count: safeInt }));
-
 /** The runtime adds their answers. stash-refresh is missing, because it needs to know whose notes are kept. */
-export const stashBehaviours = [stashStore, stashRequest, stashRecovered] as const;
+export const stashBehaviours = [stashStore, stashRequest] as const;
 
 /** An encrypted note that a confidant has sent back. */
 export interface ReturnedNote extends Sealed {

@@ -16,6 +16,7 @@
  */
 
 import * as v from "valibot";
+import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { accept, refuse } from "../../base/outcome.ts";
 import { chau, heyThere } from "../../events/presence.ts";
@@ -36,7 +37,6 @@ import {
   createStashRefresh,
   readReturnedNote,
   stashBehaviours,
-  stashRecovered,
   stashRequest,
   stashResponse,
   stashStore,
@@ -97,6 +97,7 @@ export const stashService = builtInService({
     const nowS = (): number => secondsOf(clock.nowNs());
     const returns = createNoteReturns(nara, keeper);
     nara.onErased(keeper.delete);
+    const recoveries = createListeners<number>(nara.log);
     const own = createOwnNote({
       nara,
       mayHaveNote: settings.mayHaveNote,
@@ -105,7 +106,7 @@ export const stashService = builtInService({
       askPlaza() {
         if (nara.plazaIsOpen()) nara.emit(stashRefresh, { owner_id: me.id, owner: me.name });
       },
-      onRecovered: (count) => void nara.emit(stashRecovered, { count }),
+      onRecovered: recoveries.notify,
       onChange: nara.viewChanged,
     });
     const confidants = () => keepers(own.situation()).map(({ name }) => name);
@@ -178,6 +179,8 @@ export const stashService = builtInService({
       write: own.write,
       note: own.note,
       figures,
+      /** The `stash:recovered` of the specification. The listener gets the number of copies that could be decrypted. */
+      onRecovered: recoveries.add,
       /** Whether this nara keeps a note for the nara with this name. */
       keepsNoteOf,
       views: {

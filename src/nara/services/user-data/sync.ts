@@ -156,7 +156,6 @@ export const syncService = builtInService({
           void task.run();
         });
         void task.run();
-        return accept(undefined);
       },
       async stop() {
         unsubscribe?.();
