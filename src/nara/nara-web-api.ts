@@ -4,7 +4,8 @@ import type { WebApiFactory } from "./nara-requests.ts";
 import { postcardsService } from "./services/postcards/postcards.ts";
 import { presenceService } from "./services/presence/presence.ts";
 import { stashService } from "./services/stash/stash.ts";
-import { createWebApi, type WebApiParts } from "./web-api/web-api.ts";
+import type { WebApiDeps } from "./web-api/route.ts";
+import { createWebApi } from "./web-api/web-api.ts";
 
 export const createNaraWebApi: WebApiFactory = (nara, otherwise) => {
   const { ports, runtime, settings, workBudget } = nara;
@@ -12,7 +13,7 @@ export const createNaraWebApi: WebApiFactory = (nara, otherwise) => {
   const postcards = runtime.apiOf(postcardsService);
   const stash = runtime.apiOf(stashService);
   const presence = runtime.apiOf(presenceService);
-  const parts: WebApiParts = {
+  const deps: WebApiDeps = {
     ...ports,
     logger: createLogger(ports.log, "web-api"),
     workBudget,
@@ -36,5 +37,5 @@ export const createNaraWebApi: WebApiFactory = (nara, otherwise) => {
     stash,
     countDrop: runtime.drops.count,
   };
-  return createWebApi(parts, otherwise);
+  return createWebApi(deps, otherwise);
 };

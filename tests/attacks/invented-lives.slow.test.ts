@@ -7,6 +7,7 @@ import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { votesPerMinuteOfGroup } from "../../src/nara/services/checkpoints/checkpoints.ts";
+import { chainOf } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
 import {
   type Attestation,
   type Figures,
@@ -15,7 +16,6 @@ import {
   toCheckpoint,
   toObservation,
 } from "../../src/nara/services/checkpoints/messages.ts";
-import { chainOf } from "../../src/nara/services/recall/details.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, type Network } from "../support/network.ts";

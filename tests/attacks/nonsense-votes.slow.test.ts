@@ -7,7 +7,7 @@ import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { attestationText } from "../../src/nara/events/checkpoint.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { chainOf } from "../../src/nara/services/recall/details.ts";
+import { chainOf } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, type Network } from "../support/network.ts";

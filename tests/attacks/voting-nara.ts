@@ -6,6 +6,7 @@ import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import { unknownLife } from "../../src/nara/life/fold.ts";
+import { chainOf } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
 import {
   type Attestation,
   type CheckpointVote,
@@ -15,7 +16,6 @@ import {
   toObservation,
   vote,
 } from "../../src/nara/services/checkpoints/messages.ts";
-import { chainOf } from "../../src/nara/services/recall/details.ts";
 import type { CheckpointView } from "../../src/nara/view/view.ts";
 import { createVoter } from "../vectors/checkpoint-voter.ts";
 import { alice, nowNs, nowS, type SigningNara, secondsNs } from "./attacked-nara.ts";

@@ -9,7 +9,7 @@ import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { unknownHost } from "../../src/nara/identity/host.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";
 import { reportedPresence, reportedUptime, reportsAbout } from "../../src/nara/life/reports.ts";
-import { chainOf } from "../../src/nara/services/recall/details.ts";
+import { chainOf } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, onlineStates, realCrypto, seedOf } from "../support/network.ts";
 

@@ -6,7 +6,7 @@ import { refuse } from "../../src/nara/base/outcome.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { foldInput } from "../../src/nara/life/lives.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { chainOf } from "../../src/nara/services/recall/details.ts";
+import { chainOf } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { lossyPlaza } from "../support/lossy-plaza.ts";
 import { createNetwork, type Network, seedOf } from "../support/network.ts";

@@ -6,7 +6,7 @@ import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/even
 import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { chainOf } from "../../src/nara/services/recall/details.ts";
+import { chainOf } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
 import { zineSpanNs } from "../../src/nara/sync/zine.ts";
 import { personNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";

@@ -18,7 +18,6 @@ import {
   newSyncEvent,
   type SyncEventOf,
 } from "../../src/nara/events/sync-event.ts";
-import { trimmedMean, trimmedMeanPositive } from "../../src/nara/projections/trimmed-mean.ts";
 import {
   type Attestation,
   type Proposal,
@@ -26,7 +25,7 @@ import {
   toObservation,
   vote,
 } from "../../src/nara/services/checkpoints/messages.ts";
-import { findAgreement } from "../../src/nara/services/checkpoints/voting.ts";
+import { findAgreement, trimmedMean } from "../../src/nara/services/checkpoints/voting.ts";
 import { minCheckpointVotes } from "../../src/nara/trust/checkpoint-proof.ts";
 import { votesOf } from "../support/reference-verification.ts";
 import {
@@ -338,8 +337,9 @@ function withSortedSignatures(wire: string) {
 }
 
 function checkMean({ values, mean, meanOfPositive }: MeanVector): void {
-  expect(trimmedMean(values ?? []).mean).toBe(mean);
-  expect(trimmedMeanPositive(values ?? []).mean).toBe(meanOfPositive);
+  const figures = (values ?? []).map(BigInt);
+  expect(Number(trimmedMean(figures))).toBe(mean);
+  expect(Number(trimmedMean(figures.filter((figure) => figure > 0n)))).toBe(meanOfPositive);
 }
 
 const publicKeyFor = (person: Signer | undefined): Uint8Array | undefined =>

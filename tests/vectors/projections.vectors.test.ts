@@ -23,7 +23,7 @@ import {
 } from "../../src/nara/projections/clout.ts";
 import { createProjections, type Projections } from "../../src/nara/projections/projections.ts";
 import { distanceMs, nearClout } from "../../src/nara/projections/proximity.ts";
-import { trimmedMean, trimmedMeanPositive } from "../../src/nara/projections/trimmed-mean.ts";
+import { trimmedMean } from "../../src/nara/services/checkpoints/voting.ts";
 import { startTimeConsensus } from "../../src/nara/services/presence/message-handlers.ts";
 import type { Personality } from "../../src/nara/view/view.ts";
 import {
@@ -152,8 +152,9 @@ coverSections("projections.json", {
     cases: readonly { readonly in: readonly number[] | null; mean: number; positive: number }[],
   ) =>
     testCases(cases, ({ in: values, mean, positive }) => {
-      expect(trimmedMean(values ?? []).mean).toBe(mean);
-      expect(trimmedMeanPositive(values ?? []).mean).toBe(positive);
+      const figures = (values ?? []).map(BigInt);
+      expect(Number(trimmedMean(figures))).toBe(mean);
+      expect(Number(trimmedMean(figures.filter((figure) => figure > 0n)))).toBe(positive);
     }),
 
   votes: (cases: readonly TrendVoteVector[]) => testCases(cases, checkVotes),

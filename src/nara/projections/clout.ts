@@ -58,17 +58,14 @@ export function createClout(giver: CloutGiver) {
   const pointsOf = ({ weight, factor }: WeightClass, atS: number, nowS: number): number =>
     factor * agedWeight(weight, nowS - atS, halfLife);
 
-  /** @param lastS later events do not count. Unix seconds */
-  const addUp = ({ secondsByClass }: NaraTally, nowS: number, lastS: number): number => {
+  const addUp = ({ secondsByClass }: NaraTally, nowS: number): number => {
     let sum = 0;
     for (const weightClass of weightClasses.all()) {
       const seconds = secondsByClass.get(weightClass);
       if (seconds === undefined) continue;
       let weights = 0;
-      for (const atS of seconds.items()) {
-        if (atS > lastS) break;
+      for (const atS of seconds.items())
         weights += agedWeight(weightClass.weight, nowS - atS, halfLife);
-      }
       sum += weightClass.factor * weights;
     }
     return sum;
@@ -76,7 +73,7 @@ export function createClout(giver: CloutGiver) {
 
   const sumOf = (tally: NaraTally, nowS: number): number => {
     if (tally.sum !== undefined && tally.atS === nowS) return tally.sum;
-    tally.sum = addUp(tally, nowS, Number.POSITIVE_INFINITY);
+    tally.sum = addUp(tally, nowS);
     tally.atS = nowS;
     return tally.sum;
   };
@@ -99,10 +96,10 @@ export function createClout(giver: CloutGiver) {
     /** Removes an event that the ledger has forgotten. */
     remove(event: SyncEvent): void {
       const change = changeBy(event);
-      const tally = change === undefined ? undefined : tallies.get(change.name);
-      const seconds =
-        change === undefined ? undefined : tally?.secondsByClass.get(change.weightClass);
-      if (change === undefined || tally === undefined || seconds === undefined) return;
+      if (change === undefined) return;
+      const tally = tallies.get(change.name);
+      const seconds = tally?.secondsByClass.get(change.weightClass);
+      if (tally === undefined || seconds === undefined) return;
       seconds.remove(secondsOf(event.tsNs));
       tally.sum = undefined;
       if (seconds.size === 0) tally.secondsByClass.delete(change.weightClass);
@@ -111,9 +108,6 @@ export function createClout(giver: CloutGiver) {
     /** The clout of all naras that have any, by name. @param nowS Unix seconds. */
     scores: (nowS: number): ReadonlyMap<string, number> =>
       new Map([...tallies].map(([name, tally]) => [name, sumOf(tally, nowS)])),
-    /** The clout at an earlier time, without later events. @param atS Unix seconds. */
-    scoresAt: (atS: number): ReadonlyMap<string, number> =>
-      new Map([...tallies].map(([name, tally]) => [name, addUp(tally, atS, atS)])),
     /** 0 if no event changed it. */
     scoreOf(name: string, nowS: number): number {
       const tally = tallies.get(name);

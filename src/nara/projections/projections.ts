@@ -124,7 +124,8 @@ export function createTeases() {
     add: (event: SyncEvent): void => count(event, 1),
     /** Removes an event that the ledger has forgotten. */
     remove: (event: SyncEvent): void => count(event, -1),
-    received: (name: string): number => received.get(name) ?? 0,
+    /** Number of received teases by name of the nara. */
+    receivedByName: (): ReadonlyMap<string, number> => received,
     /** Number of given teases by name of the nara. */
     givenByName: (): ReadonlyMap<string, number> =>
       new Map([...teasers].map(([name, { total }]) => [name, total])),

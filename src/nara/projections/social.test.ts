@@ -61,7 +61,7 @@ test("a nara's best friends are those that tease it most and that it teases most
     from: { name: "bob", count: 2 },
     to: { name: "carol", count: 1 },
   });
-  expect([teases.givenByName().get("alice"), teases.received("alice")]).toEqual([4, 5]);
+  expect([teases.givenByName().get("alice"), teases.receivedByName().get("alice")]).toEqual([4, 5]);
   for (const event of events) teases.remove(event);
   expect(teases.friendsOf("alice")).toEqual({ from: undefined, to: undefined });
   expect(teases.givenByName()).toEqual(new Map());

@@ -8,7 +8,7 @@
  */
 import * as v from "valibot";
 import { maxStringBytes } from "../base/limits.ts";
-import { type Outcome, refuse } from "../base/outcome.ts";
+import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import { type CurrentTexts, withDetail } from "../base/texts.ts";
 
 export interface ServiceApi {
@@ -37,6 +37,17 @@ export const command = <Args extends readonly unknown[], Result>(
     readonly takes: SchemasOf<Args>;
   },
 ): ServiceCommand<Args, Result> => declared;
+
+/** Declares a command that only reads, and cannot be refused. */
+export const query = <Args extends readonly unknown[], Result>(
+  takes: SchemasOf<Args>,
+  read: (...args: Args) => Result | Promise<Result>,
+) =>
+  command<Args, Readonly<Result>>({
+    takes,
+    sends: false,
+    run: async (...args) => accept(await read(...args)),
+  });
 
 /** The schema of a name, an id or a short message. */
 export const shortText = v.pipe(

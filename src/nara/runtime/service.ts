@@ -264,6 +264,11 @@ export interface ServiceContext extends PublicContext {
   register<Registered extends Behaviour>(behaviour: Registered): Registered;
 }
 
+/** For a function that only reads the nara: its name, and these members of the context. */
+export type ReaderDeps<Member extends keyof ServiceContext> = Pick<ServiceContext, Member> & {
+  readonly me: Pick<Self, "name">;
+};
+
 /** What the runtime uses of the result of `setup`. If `start` throws, all services are stopped. */
 export interface ServiceLifecycle extends ServiceApi {
   start?(): void | Promise<void>;

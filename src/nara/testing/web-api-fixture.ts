@@ -21,7 +21,7 @@ import type { Neighbour } from "../neighbours/neighbour.ts";
 import { zeroStatus } from "../neighbours/status.ts";
 import { createProjections } from "../projections/projections.ts";
 import { createKeyring } from "../trust/keyring.ts";
-import type { WebApiParts } from "../web-api/route.ts";
+import type { WebApiDeps } from "../web-api/route.ts";
 import { createWebApi, type WebApi } from "../web-api/web-api.ts";
 import { addEvent } from "./add-event.ts";
 import { personNamed } from "./mesh-nara.ts";
@@ -50,7 +50,11 @@ export interface WebApiFixtureSettings {
   readonly names?: readonly string[];
   /** Default: everybody is trusted. */
   readonly tierOf?: TierOf;
-  readonly more?: Partial<WebApiParts>;
+  readonly more?: Partial<WebApiDeps>;
+}
+
+function notStubbed(): never {
+  throw new Error("a test that uses the stash passes one in `more`");
 }
 
 export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebApiFixture {
@@ -93,7 +97,7 @@ export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebAp
       greetedMe: true,
     }),
   );
-  const parts: WebApiParts = {
+  const deps: WebApiDeps = {
     me: alice,
     clock,
     crypto: createNobleCrypto(),
@@ -115,10 +119,13 @@ export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebAp
     barrioOf: () => ({ name: "popcorn", emoji: "🍿" }),
     neighbour: (name) => neighbours.find((one) => one.name === name),
     neighbours: () => neighbours,
+    journeys: () => [],
+    isReadOnly: () => false,
+    stash: { note: notStubbed, write: notStubbed, views: { stash: notStubbed } },
     countDrop: (reason) => void drops.push(reason),
     ...settings.more,
   };
-  const api = createWebApi(parts, async () => notFound());
+  const api = createWebApi(deps, async () => notFound());
   const tease = (target: string): string => {
     const event = signSyncEvent(
       newSyncEvent("social", clock.nowNs(), {

@@ -36,6 +36,7 @@ export type {
 } from "../services/friends/friends-view.ts";
 export type { ZineCounts } from "../services/gossip/gossip.ts";
 export type { RecoveryView } from "../services/history/history.ts";
+export type { CloutOpinion, CloutStep, CloutView } from "../services/own-clout/clout-ladder.ts";
 export type { OwnCloutView } from "../services/own-clout/own-clout-view.ts";
 export type { Accountable } from "../services/postcards/chain.ts";
 export type {
@@ -47,24 +48,25 @@ export type {
 } from "../services/postcards/postcards-view.ts";
 export type {
   AcquaintanceView,
+  DistanceView,
+  LifeView,
+  OnlinePeriod,
+} from "../services/recall/details.ts";
+export type { TimelineEntry } from "../services/recall/event-entries.ts";
+export type {
   Belief,
   BeliefView,
-  CloutOpinion,
-  CloutStep,
-  CloutView,
-  DistanceView,
   EventView,
-  LifeView,
+  ReasonView,
+  ShownArrival,
+} from "../services/recall/explanations.ts";
+export type {
   LossReason,
   MemoryOfKind,
   MemoryPage,
   MemoryQuery,
   MemoryView,
-  OnlinePeriod,
-  ReasonView,
-  ShownArrival,
-  TimelineEntry,
-} from "../services/recall/recall-view.ts";
+} from "../services/recall/recall.ts";
 export type { Score } from "../services/rock-paper-scissors.ts";
 export type { StashView } from "../services/stash/stash.ts";
 export type { SyncState, SyncView } from "../services/user-data/sync.ts";

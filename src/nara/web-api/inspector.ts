@@ -5,7 +5,6 @@
 
 import { nsPerS } from "../base/nanoseconds.ts";
 import type { MeshResponse } from "../base/ports.ts";
-import { goFloat, goMap, goString } from "../codec/go-format.ts";
 import {
   actorOf,
   describeEvent,
@@ -21,168 +20,176 @@ import { reportedPresence, type UptimePeriod, uptimePeriods } from "../life/repo
 import { jsonText, queryValue, textAnswer } from "../mesh/wire/http.ts";
 import { isVerifiedVoter } from "../trust/checkpoint-proof.ts";
 import {
-  listOf,
+  goJson,
+  type Json,
   listOrNull,
-  mapOf,
   nowS,
-  plainJson,
+  RawJson,
   structOf,
-  type WebApiParts,
+  type WebApiDeps,
   type WebRoute,
 } from "./route.ts";
 
 /** §b. */
 const defaultLimit = 100n;
 const maxLimit = 1000n;
+/** Number of events that are listed for the online status (§b). */
+const onlineSources = 5;
+/** Number of events that are listed for one projection. The reference lists all of them. */
+const maxSources = 1000;
+/** Number of periods that are shown, the newest first. The reference shows all of them. */
+const maxPeriods = 1000;
 
-export function inspectedEventRoutes(parts: WebApiParts): readonly WebRoute[] {
-  const { ledger } = parts;
+export function inspectorRoutes(deps: WebApiDeps): readonly WebRoute[] {
+  const { ledger } = deps;
   return [
-    {
-      path: "/api/inspector/events",
-      answer({ rawQuery }) {
-        const limit = Number(numberIn(rawQuery, "limit", 1n, maxLimit) ?? defaultLimit);
-        const offset = Number(numberIn(rawQuery, "offset", 0n, 2n ** 53n) ?? 0n);
-        const wanted = filterIn(rawQuery);
-        const found = ledger.newest(ledger.count(), wanted);
-        const page = found.slice(offset, offset + limit);
-        return jsonText(
-          mapOf({
-            events: listOf(page.map(lineShown)),
-            total: String(found.length),
-            has_more: String(offset + limit < found.length),
-          }),
-          plainJson,
-        );
-      },
-    },
-    {
-      path: "/api/inspector/event/",
-      answer({ rest }) {
-        if (rest === "") return textAnswer(400, "event ID required");
-        const event = ledger.get(rest);
-        return event === undefined
-          ? textAnswer(404, "event not found")
-          : jsonText(detailOf(event, parts), plainJson);
-      },
-    },
-    {
-      path: "/api/inspector/checkpoints",
-      answer() {
-        const latest = new Map<string, SyncEventOf<"checkpoint">>();
-        for (const event of [...ledger.ofKind("checkpoint")].reverse()) {
-          if (!latest.has(event.payload.subject)) latest.set(event.payload.subject, event);
-        }
-        const checkpoints = [...latest.values()].map((event) => summaryOf(event, parts));
-        return jsonText(mapOf({ checkpoints: listOf(checkpoints) }), plainJson);
-      },
-    },
-    {
-      path: "/api/inspector/checkpoint/",
-      answer({ rest }) {
-        if (rest === "") return textAnswer(400, "subject required");
-        const event = latestCheckpointOf(parts.ledger, rest);
-        return event === undefined
-          ? textAnswer(404, "checkpoint not found")
-          : jsonText(checkpointDetail(event, parts), plainJson);
-      },
-    },
+    route("events", ({ rawQuery }) => inspectorResponse(eventPage(rawQuery, deps))),
+    route("event/", ({ rest }) => {
+      if (rest === "") return textAnswer(400, "event ID required");
+      const event = ledger.get(rest);
+      if (event === undefined) return textAnswer(404, "event not found");
+      return inspectorResponse(detailOf(event, deps));
+    }),
+    route("checkpoints", () => {
+      const latest = new Map<string, SyncEventOf<"checkpoint">>();
+      for (const event of ledger.ofKind("checkpoint").toReversed()) {
+        if (!latest.has(event.payload.subject)) latest.set(event.payload.subject, event);
+      }
+      const checkpoints = [...latest.values()].map((event) => summaryOf(event, deps));
+      return inspectorResponse({ checkpoints });
+    }),
+    route("checkpoint/", ({ rest }) => {
+      if (rest === "") return textAnswer(400, "subject required");
+      const event = latestCheckpointOf(ledger, rest);
+      if (event === undefined) return textAnswer(404, "checkpoint not found");
+      return inspectorResponse(checkpointDetail(event, deps));
+    }),
+    route("projections", () => inspectorResponse(allProjections(deps))),
+    route("projection/", ({ rest }) => {
+      const slash = rest.indexOf("/");
+      if (slash >= 0) return beliefShown(rest.slice(0, slash), rest.slice(slash + 1), deps);
+      const form = "/api/inspector/projection/{type}/{subject}";
+      return textAnswer(400, `invalid path format: expected ${form}`);
+    }),
+    route("uptime/", ({ rest }) =>
+      rest === ""
+        ? textAnswer(400, "subject required")
+        : inspectorResponse(uptimeShown(rest, deps)),
+    ),
   ];
+}
+
+const route = (path: string, answer: WebRoute["answer"]): WebRoute => ({
+  path: `/api/inspector/${path}`,
+  answer,
+});
+
+/** Unlike all other responses, those of the inspector name no charset. */
+const inspectorResponse = (value: Json): MeshResponse =>
+  jsonText(goJson(value), { contentType: "application/json" });
+
+function eventPage(rawQuery: string, { ledger }: WebApiDeps): Json {
+  const limit = Number(numberIn(rawQuery, "limit", 1n, maxLimit) ?? defaultLimit);
+  const offset = Number(numberIn(rawQuery, "offset", 0n, 2n ** 53n) ?? 0n);
+  const found = ledger.newest(ledger.count(), filterIn(rawQuery));
+  return {
+    events: found.slice(offset, offset + limit).map(lineShown),
+    total: found.length,
+    has_more: offset + limit < found.length,
+  };
 }
 
 /**
  * Whether the signature was verified when the event arrived. It is not verified again for each
  * request.
  */
-const isProven = ({ id }: SyncEvent, { ledger }: WebApiParts): boolean =>
+const isProven = ({ id }: SyncEvent, { ledger }: WebApiDeps): boolean =>
   ledger.trustOf(id)?.proof === "proven";
 
-function lineShown(event: SyncEvent): string {
+function lineShown(event: SyncEvent): Json {
   const { icon, text, detail } = describeEvent(event);
   return structOf({
-    id: goString(event.id),
-    timestamp: String(event.tsNs),
-    service: goString(event.kind),
-    emitter: goString(event.emitter),
-    emitter_id: goString(event.emitterId),
-    signed: String(isSigned(event)),
-    ui_format: mapOf({ icon: goString(icon), text: goString(text), detail: goString(detail) }),
+    id: event.id,
+    timestamp: event.tsNs,
+    service: event.kind,
+    emitter: event.emitter,
+    emitter_id: event.emitterId,
+    signed: isSigned(event),
+    ui_format: { icon, text, detail },
   });
 }
 
-function detailOf(event: SyncEvent, parts: WebApiParts): string {
-  const { ledger, clock, keyring } = parts;
-  const isValid = isSigned(event) && isProven(event, parts);
-  const fault = isSigned(event) && !isValid ? goString("public key not found for emitter") : "null";
-  return mapOf({
-    event: encodeSyncEvent(withKnownId(event, keyring.idOf)),
-    verification: mapOf({
-      is_signed: String(isSigned(event)),
-      signature_valid: String(isValid),
-      public_key_known: String(isValid),
-      signable_content: goString(""),
+function detailOf(event: SyncEvent, deps: WebApiDeps): Json {
+  const { ledger, clock, keyring } = deps;
+  const isValid = isSigned(event) && isProven(event, deps);
+  const fault = isSigned(event) && !isValid ? "public key not found for emitter" : null;
+  return {
+    event: new RawJson(encodeSyncEvent(withKnownId(event, keyring.idOf))),
+    verification: {
+      is_signed: isSigned(event),
+      signature_valid: isValid,
+      public_key_known: isValid,
+      signable_content: "",
       verification_error: fault,
-    }),
-    metadata: mapOf({
-      event_index: String(ledger.events().findIndex(({ id }) => id === event.id)),
-      total_events: String(ledger.count()),
-      age_seconds: String((clock.nowNs() - event.tsNs) / nsPerS),
-    }),
-  });
+    },
+    metadata: {
+      event_index: ledger.events().findIndex(({ id }) => id === event.id),
+      total_events: ledger.count(),
+      age_seconds: (clock.nowNs() - event.tsNs) / nsPerS,
+    },
+  };
 }
 
-function summaryOf(event: SyncEventOf<"checkpoint">, parts: WebApiParts): string {
+function summaryOf(event: SyncEventOf<"checkpoint">, deps: WebApiDeps): Json {
   const { payload } = event;
   const voters = payload.voter_ids ?? [];
-  const known = voters.filter((id) => parts.keyring.keyOfId(id) !== undefined);
-  const verified = isProven(event, parts);
+  const known = voters.filter((id) => deps.keyring.keyOfId(id) !== undefined);
+  const verified = isProven(event, deps);
   const verifiedCount = verified
-    ? voters.filter((id) => isVerifiedVoter(id, payload, parts)).length
+    ? voters.filter((id) => isVerifiedVoter(id, payload, deps)).length
     : 0;
   return structOf({
-    subject: goString(payload.subject),
-    subject_id: goString(payload.subject_id),
-    as_of_time: String(payload.as_of_time),
-    round: String(payload.round),
-    restarts: String(payload.observation.restarts),
-    total_uptime: String(payload.observation.total_uptime),
-    start_time: String(payload.observation.start_time),
-    voter_count: String(voters.length),
-    verified_count: String(verifiedCount),
-    known_count: String(Math.max(verifiedCount, known.length)),
-    verified: String(verified),
-    version: String(payload.version),
-    ...(payload.previous_checkpoint_id !== "" && {
-      previous_checkpoint_id: goString(payload.previous_checkpoint_id),
-    }),
+    subject: payload.subject,
+    subject_id: payload.subject_id,
+    as_of_time: payload.as_of_time,
+    round: payload.round,
+    restarts: payload.observation.restarts,
+    total_uptime: payload.observation.total_uptime,
+    start_time: payload.observation.start_time,
+    voter_count: voters.length,
+    verified_count: verifiedCount,
+    known_count: Math.max(verifiedCount, known.length),
+    verified,
+    version: payload.version,
+    previous_checkpoint_id: payload.previous_checkpoint_id || undefined,
   });
 }
 
-function checkpointDetail(event: SyncEventOf<"checkpoint">, parts: WebApiParts): string {
+function checkpointDetail(event: SyncEventOf<"checkpoint">, deps: WebApiDeps): Json {
   const { subject, subject_id, voter_ids, signatures } = event.payload;
   const voterIds = voter_ids ?? [];
-  const verified = isProven(event, parts);
-  const isVerified = (id: string): boolean => verified && isVerifiedVoter(id, event.payload, parts);
+  const verified = isProven(event, deps);
+  const isVerified = (id: string): boolean => verified && isVerifiedVoter(id, event.payload, deps);
   const whyNotVerified = (id: string): string =>
-    parts.keyring.keyOfId(id) === undefined ? "public key not found" : "vote was not counted";
+    deps.keyring.keyOfId(id) === undefined ? "public key not found" : "vote was not counted";
   const voters = voterIds.map((id, index) =>
     structOf({
-      voter_id: goString(id),
-      voter_name: goString(id === subject_id ? subject : (parts.keyring.nameOfId(id) ?? "")),
-      signature: goString(signatures?.[index] ?? ""),
-      verified: String(isVerified(id)),
-      verification_error: isVerified(id) ? "null" : goString(whyNotVerified(id)),
+      voter_id: id,
+      voter_name: id === subject_id ? subject : (deps.keyring.nameOfId(id) ?? ""),
+      signature: signatures?.[index] ?? "",
+      verified: isVerified(id),
+      verification_error: isVerified(id) ? null : whyNotVerified(id),
     }),
   );
-  return mapOf({
-    event: encodeSyncEvent(event),
-    voters: listOf(voters),
-    summary: mapOf({
-      total_voters: String(voters.length),
-      verified_voters: String(voterIds.filter(isVerified).length),
-      is_self_attestation: String(voterIds.includes(subject_id)),
-    }),
-  });
+  return {
+    event: new RawJson(encodeSyncEvent(event)),
+    voters,
+    summary: {
+      total_voters: voters.length,
+      verified_voters: voterIds.filter(isVerified).length,
+      is_self_attestation: voterIds.includes(subject_id),
+    },
+  };
 }
 
 function filterIn(rawQuery: string): (event: SyncEvent) => boolean {
@@ -205,173 +212,116 @@ function numberIn(rawQuery: string, key: string, min: bigint, max: bigint): bigi
   return value >= min && value <= max ? value : undefined;
 }
 
-/** Number of events that are listed for the online status (§b). */
-const onlineSources = 5;
-/** Number of events that are listed for one projection. The reference lists all of them. */
-const maxSources = 1000;
-/** Number of periods that are shown, the newest first. The reference shows all of them. */
-const maxPeriods = 1000;
-
-export function inspectedBeliefRoutes(parts: WebApiParts): readonly WebRoute[] {
-  return [
-    {
-      path: "/api/inspector/projections",
-      answer: () => jsonText(allProjections(parts), plainJson),
-    },
-    {
-      path: "/api/inspector/projection/",
-      answer({ rest }) {
-        const slash = rest.indexOf("/");
-        if (slash < 0) {
-          const form = "/api/inspector/projection/{type}/{subject}";
-          return textAnswer(400, `invalid path format: expected ${form}`);
-        }
-        return beliefShown(rest.slice(0, slash), rest.slice(slash + 1), parts);
-      },
-    },
-    {
-      path: "/api/inspector/uptime/",
-      answer: ({ rest }) =>
-        rest === ""
-          ? textAnswer(400, "subject required")
-          : jsonText(uptimeShown(rest, parts), plainJson),
-    },
-  ];
+function allProjections(deps: WebApiDeps): Json {
+  const { me, lives, projections } = deps;
+  const byName = (names: readonly string[], show: (name: string) => Json) =>
+    new Map(names.map((name) => [name, show(name)]));
+  return {
+    online_status: byName(lives.names(), (name) => ({
+      ...onlineState(name, deps),
+      total_uptime: lives.lifeOf(name).totalUptimeS,
+    })),
+    clout: projections.clout.scores(nowS(deps)),
+    opinions: byName([...deps.neighbours().map(({ name }) => name), me.name], (name) => {
+      const count = observationsAbout(name, deps).length;
+      return { ...opinionOf(name, deps), observation_count: count, consensus: consensusOf(count) };
+    }),
+  };
 }
 
-function allProjections(parts: WebApiParts): string {
-  const { me, lives, projections } = parts;
-  const atS = nowS(parts);
-  const statuses = lives
-    .names()
-    .map((name): [string, string] => [
-      name,
-      mapOf({ ...onlineState(name, parts), total_uptime: String(lives.lifeOf(name).totalUptimeS) }),
-    ]);
-  const subjects = [...parts.neighbours().map(({ name }) => name), me.name];
-  const opinionsByName = subjects.map((name): [string, string] => {
-    const count = observationsAbout(name, parts).length;
-    const opinion = lives.lifeOf(name);
-    return [
-      name,
-      mapOf({
-        start_time: String(opinion.startTimeS),
-        restart_num: String(opinion.restarts),
-        last_restart: String(opinion.lastRestartS),
-        observation_count: String(count),
-        consensus: goString(consensusOf(count)),
-      }),
-    ];
-  });
-  return mapOf({
-    online_status: goMap(new Map(statuses), (json) => json),
-    clout: goMap(projections.clout.scores(atS), goFloat),
-    opinions: goMap(new Map(opinionsByName), (json) => json),
-  });
+function opinionOf(name: string, { lives }: WebApiDeps) {
+  const { startTimeS, restarts, lastRestartS } = lives.lifeOf(name);
+  return { start_time: startTimeS, restart_num: restarts, last_restart: lastRestartS };
 }
 
-function beliefShown(type: string, subject: string, parts: WebApiParts): MeshResponse {
-  const shown = (fields: Readonly<Record<string, string>>): MeshResponse =>
-    jsonText(mapOf({ type: goString(type), subject: goString(subject), ...fields }), plainJson);
+function beliefShown(type: string, subject: string, deps: WebApiDeps): MeshResponse {
+  const shown = (fields: Readonly<Record<string, Json>>): MeshResponse =>
+    inspectorResponse({ type, subject, ...fields });
   switch (type) {
     case "online_status":
       return shown({
-        derived_state: mapOf(onlineState(subject, parts)),
-        source_events: listOf(onlineEvents(subject, parts)),
+        derived_state: onlineState(subject, deps),
+        source_events: onlineEvents(subject, deps),
       });
     case "clout":
       return shown({
-        derived_state: mapOf({
-          clout_score: goFloat(parts.projections.clout.scoreOf(subject, nowS(parts))),
-        }),
-        source_events: listOf(socialEvents(subject, parts)),
+        derived_state: { clout_score: deps.projections.clout.scoreOf(subject, nowS(deps)) },
+        source_events: socialEvents(subject, deps),
       });
-    case "opinion": {
-      const observations = observationsAbout(subject, parts);
-      const opinion = parts.lives.lifeOf(subject);
+    case "opinion":
       return shown({
-        derived_state: mapOf({
-          start_time: String(opinion.startTimeS),
-          restart_num: String(opinion.restarts),
-          last_restart: String(opinion.lastRestartS),
-        }),
-        source_events: listOf(observations.slice(-maxSources).map(observationShown)),
+        derived_state: opinionOf(subject, deps),
+        source_events: observationsAbout(subject, deps).slice(-maxSources).map(observationShown),
         // The reference has "trimmed_mean". Our figures follow from a life, and reports are only its witnesses.
-        consensus_method: goString("fold"),
-        outliers_removed: "0",
+        consensus_method: "fold",
+        outliers_removed: 0,
       });
-    }
     default:
       return textAnswer(400, `unknown projection type: ${type}`);
   }
 }
 
 /** The newest event about the presence of the nara. Contacts without an event count for its status too. */
-const latestEventOf = (name: string, { lives }: WebApiParts) =>
+const latestEventOf = (name: string, { lives }: WebApiDeps) =>
   reportedPresence(name, lives.believedEventsAbout(name))?.event;
 
-function onlineState(name: string, parts: WebApiParts) {
-  const latest = latestEventOf(name, parts);
+function onlineState(name: string, deps: WebApiDeps) {
+  const latest = latestEventOf(name, deps);
   return {
-    status: goString(parts.lives.lifeOf(name).online),
-    last_event_time: String(latest?.tsNs ?? 0n),
-    last_event_type: goString(latest?.kind ?? ""),
-    observer: goString(latest === undefined ? "" : actorOf(latest)),
+    status: deps.lives.lifeOf(name).online,
+    last_event_time: latest?.tsNs ?? 0n,
+    last_event_type: latest?.kind ?? "",
+    observer: latest === undefined ? "" : actorOf(latest),
   };
 }
 
-function onlineEvents(subject: string, parts: WebApiParts): readonly string[] {
-  const type = goString(latestEventOf(subject, parts)?.kind ?? "");
-  return parts.ledger
+function onlineEvents(subject: string, deps: WebApiDeps): readonly Json[] {
+  const type = latestEventOf(subject, deps)?.kind ?? "";
+  return deps.ledger
     .targeting("observation", subject)
     .slice(-onlineSources)
     .reverse()
-    .map((event) =>
-      mapOf({
-        id: goString(event.id),
-        timestamp: String(event.tsNs),
-        service: goString(event.kind),
-        emitter: goString(event.emitter),
-        last_event_type: type,
-      }),
-    );
+    .map((event) => ({
+      id: event.id,
+      timestamp: event.tsNs,
+      service: event.kind,
+      emitter: event.emitter,
+      last_event_type: type,
+    }));
 }
 
-const socialEvents = (subject: string, { ledger }: WebApiParts): readonly string[] =>
+const socialEvents = (subject: string, { ledger }: WebApiDeps): readonly Json[] =>
   ledger
     .about(subject)
-    .flatMap((event) => (event.kind === "social" ? [event] : []))
+    .filter((event) => event.kind === "social")
     .slice(-maxSources)
-    .map(({ id, tsNs, payload }) =>
-      mapOf({
-        id: goString(id),
-        timestamp: String(tsNs),
-        type: goString(payload.type),
-        actor: goString(payload.actor),
-        target: goString(payload.target),
-        reason: goString(payload.reason),
-      }),
-    );
+    .map(({ id, tsNs, payload }) => ({
+      id,
+      timestamp: tsNs,
+      type: payload.type,
+      actor: payload.actor,
+      target: payload.target,
+      reason: payload.reason,
+    }));
 
 /** The restarts and first sightings of a nara that observers have reported. */
 const observationsAbout = (
   subject: string,
-  { ledger }: WebApiParts,
+  { ledger }: WebApiDeps,
 ): readonly SyncEventOf<"observation">[] =>
   ledger
     .targeting("observation", subject)
     .filter(({ payload }) => payload.type === "restart" || payload.type === "first-seen");
 
-const observationShown = ({ payload }: SyncEventOf<"observation">): string =>
-  mapOf({
-    id: goString(""),
-    observer: goString(payload.observer),
-    type: goString(payload.type),
-    start_time: String(payload.start_time),
-    restart_num: String(payload.restart_num),
-    last_restart: String(payload.last_restart),
-    observer_uptime: String(payload.observer_uptime),
-  });
+const observationShown = ({ payload }: SyncEventOf<"observation">): Json => ({
+  id: "",
+  observer: payload.observer,
+  type: payload.type,
+  start_time: payload.start_time,
+  restart_num: payload.restart_num,
+  last_restart: payload.last_restart,
+  observer_uptime: payload.observer_uptime,
+});
 
 /** §b. */
 function consensusOf(count: number): string {
@@ -381,31 +331,31 @@ function consensusOf(count: number): string {
 }
 
 /** The uptime that the remembered periods do not explain is shown as one historical period before them. */
-function uptimeShown(subject: string, parts: WebApiParts): string {
-  const { startTimeS, totalUptimeS } = parts.lives.lifeOf(subject);
-  const events = parts.lives.believedEventsAbout(subject);
+function uptimeShown(subject: string, deps: WebApiDeps): Json {
+  const { startTimeS, totalUptimeS } = deps.lives.lifeOf(subject);
+  const events = deps.lives.believedEventsAbout(subject);
   const periods = uptimePeriods(subject, events).slice(-maxPeriods);
-  const durationOf = ({ startS, endS = nowS(parts) }: UptimePeriod): number => endS - startS;
+  const durationOf = ({ startS, endS = nowS(deps) }: UptimePeriod): number => endS - startS;
   const restS = periods.reduce((s, one) => s - (one.isOnline ? durationOf(one) : 0), totalUptimeS);
   const shown = periods.map((one) =>
     periodShown(one.isOnline ? "online" : "offline", one.startS, one.endS ?? 0, durationOf(one)),
   );
   const hasHistory = restS > periods.length;
   if (hasHistory)
-    shown.unshift(periodShown("historical", startTimeS, periods[0]?.startS ?? nowS(parts), restS));
-  return mapOf({
-    subject: goString(subject),
+    shown.unshift(periodShown("historical", startTimeS, periods[0]?.startS ?? nowS(deps), restS));
+  return {
+    subject,
     periods: listOrNull(shown.reverse()),
-    total_uptime: String(totalUptimeS),
-    baseline_source: goString(hasHistory ? "summary" : ""),
-  });
+    total_uptime: totalUptimeS,
+    baseline_source: hasHistory ? "summary" : "",
+  };
 }
 
-const periodShown = (type: string, startS: number, endS: number, durationS: number): string =>
+const periodShown = (type: string, startS: number, endS: number, durationS: number): Json =>
   structOf({
-    type: goString(type),
-    start_time: String(startS),
-    end_time: String(endS),
-    duration: String(durationS),
-    ongoing: String(endS === 0),
+    type,
+    start_time: startS,
+    end_time: endS,
+    duration: durationS,
+    ongoing: endS === 0,
   });

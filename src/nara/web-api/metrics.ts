@@ -3,148 +3,91 @@
 import type { MeshResponse } from "../base/ports.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { type ListedNara, listedNaras } from "./naras.ts";
-import type { WebApiParts, WebRoute } from "./route.ts";
-
-interface Metric {
-  readonly name: string;
-  readonly help: string;
-  readonly type: "gauge" | "counter";
-  readonly samples: readonly Sample[];
-}
+import type { WebApiDeps, WebRoute } from "./route.ts";
 
 interface Sample {
   readonly labels: Readonly<Record<string, string>>;
   readonly value: number;
 }
 
-export const metricsRoute = (parts: WebApiParts): WebRoute => ({
+export const metricsRoute = (deps: WebApiDeps): WebRoute => ({
   path: "/metrics",
-  answer: () => metricsAnswer([...naraMetrics(listedNaras(parts)), ...ownMetrics(parts)]),
+  answer: () => metricsAnswer([...naraMetrics(listedNaras(deps)), ...ownMetrics(deps)]),
 });
 
-function naraMetrics(naras: readonly ListedNara[]): readonly Metric[] {
-  const each = (value: (nara: ListedNara) => number): readonly Sample[] =>
-    naras.map((nara) => ({ labels: { name: nara.name }, value: value(nara) }));
-  const known = (value: (nara: ListedNara) => number): readonly Sample[] =>
-    each(value).filter((sample) => sample.value > 0);
-  const traits = ["chill", "sociability", "agreeableness"] as const;
-  return [
-    {
-      ...gauge("nara_info", "flair and barrio of a nara"),
-      samples: naras.map(({ name, status }) => ({
-        labels: { name, flair: status.flair, license_plate: status.licensePlate },
-        value: 1,
-      })),
-    },
-    {
-      ...gauge("nara_online", "1 if the nara is online"),
-      samples: each(({ life }) => (life.online === "ONLINE" ? 1 : 0)),
-    },
-    { ...gauge("nara_buzz", "excitement"), samples: each(({ status }) => status.buzz) },
-    {
-      ...gauge("nara_chattiness", "how much it talks"),
-      samples: each(({ status }) => status.chattiness),
-    },
-    {
-      ...gauge("nara_last_seen", "last sign of life, Unix seconds"),
-      samples: known(({ life }) => life.lastSeenS),
-    },
-    {
-      ...gauge("nara_last_restart", "last restart, Unix seconds"),
-      samples: known(({ life }) => life.lastRestartS),
-    },
-    {
-      ...gauge("nara_start_time", "first seen, Unix seconds"),
-      samples: known(({ life }) => life.startTimeS),
-    },
-    {
-      ...gauge("nara_uptime_seconds", "how long its host is up"),
-      samples: known(({ status }) => status.hostStats.uptimeS),
-    },
-    {
-      ...counter("nara_restarts_total", "restarts"),
-      samples: each(({ life }) => life.restarts),
-    },
-    {
-      ...gauge("nara_personality", "a trait, 0 to 100"),
-      samples: naras.flatMap(({ name, status }) =>
-        traits.map((trait) => ({ labels: { name, trait }, value: status.personality[trait] })),
-      ),
-    },
-    {
-      ...gauge("nara_memory_alloc_mb", "heap in use, MB"),
-      samples: known(({ status }) => status.hostStats.memAllocMb),
-    },
-    {
-      ...gauge("nara_memory_sys_mb", "memory of the process, MB"),
-      samples: known(({ status }) => status.hostStats.memSysMb),
-    },
-    {
-      ...gauge("nara_memory_heap_mb", "heap, MB"),
-      samples: known(({ status }) => status.hostStats.memHeapMb),
-    },
-    {
-      ...gauge("nara_memory_stack_mb", "stacks, MB"),
-      samples: known(({ status }) => status.hostStats.memStackMb),
-    },
-    {
-      ...gauge("nara_goroutines", "goroutines"),
-      samples: known(({ status }) => status.hostStats.numGoroutines),
-    },
-    {
-      ...counter("nara_gc_cycles_total", "garbage collections"),
-      samples: known(({ status }) => status.hostStats.numGc),
-    },
-  ];
-}
-
-function ownMetrics({ ledger, projections, journeys }: WebApiParts): readonly Metric[] {
-  const teasers = [...projections.teases.givenByName()];
-  const teased = new Set(
-    ledger
-      .ofKind("social")
-      .filter(({ payload }) => payload.type === "tease")
-      .map(({ payload }) => payload.target),
+function naraMetrics(naras: readonly ListedNara[]): readonly string[] {
+  const each = (name: string, help: string, read: (nara: ListedNara) => number | undefined) =>
+    metric(
+      name,
+      help,
+      naras.flatMap((nara) => {
+        const value = read(nara);
+        return value === undefined ? [] : { labels: { name: nara.name }, value };
+      }),
+    );
+  /** Leaves out the naras for which the value is unknown. */
+  const known = (name: string, help: string, read: (nara: ListedNara) => number) =>
+    each(name, help, (nara) => (read(nara) > 0 ? read(nara) : undefined));
+  const infos = naras.map(({ name, status }) => ({
+    labels: { name, flair: status.flair, license_plate: status.licensePlate },
+    value: 1,
+  }));
+  const traits = naras.flatMap(({ name, status }) =>
+    traitNames.map((trait) => ({ labels: { name, trait }, value: status.personality[trait] })),
   );
   return [
-    {
-      ...gauge("nara_events_total", "events in memory"),
-      samples: [...ledger.countsByKind()].map(([service, value]) => ({
-        labels: { service },
-        value,
-      })),
-    },
-    {
-      ...counter("nara_teases_given_total", "teases by a nara"),
-      samples: teasers.map(([name, value]) => ({ labels: { name }, value })),
-    },
-    {
-      ...counter("nara_teases_received_total", "teases of a nara"),
-      samples: [...teased].map((name) => ({
-        labels: { name },
-        value: projections.teases.received(name),
-      })),
-    },
-    {
-      ...counter("nara_journeys_completed_total", "postcards that came home"),
-      samples: [{ labels: {}, value: journeys?.().length ?? 0 }],
-    },
+    metric("nara_info", "flair and barrio of a nara", infos),
+    each("nara_online", "1 if the nara is online", ({ life }) => Number(life.online === "ONLINE")),
+    each("nara_buzz", "excitement", ({ status }) => status.buzz),
+    each("nara_chattiness", "how much it talks", ({ status }) => status.chattiness),
+    known("nara_last_seen", "last sign of life, Unix seconds", ({ life }) => life.lastSeenS),
+    known("nara_last_restart", "last restart, Unix seconds", ({ life }) => life.lastRestartS),
+    known("nara_start_time", "first seen, Unix seconds", ({ life }) => life.startTimeS),
+    known("nara_uptime_seconds", "how long its host is up", (nara) => host(nara).uptimeS),
+    each("nara_restarts_total", "restarts", ({ life }) => life.restarts),
+    metric("nara_personality", "a trait, 0 to 100", traits),
+    known("nara_memory_alloc_mb", "heap in use, MB", (nara) => host(nara).memAllocMb),
+    known("nara_memory_sys_mb", "memory of the process, MB", (nara) => host(nara).memSysMb),
+    known("nara_memory_heap_mb", "heap, MB", (nara) => host(nara).memHeapMb),
+    known("nara_memory_stack_mb", "stacks, MB", (nara) => host(nara).memStackMb),
+    known("nara_goroutines", "goroutines", (nara) => host(nara).numGoroutines),
+    known("nara_gc_cycles_total", "garbage collections", (nara) => host(nara).numGc),
   ];
 }
 
-const gauge = (name: string, help: string) => ({ name, help, type: "gauge" as const });
-const counter = (name: string, help: string) => ({ name, help, type: "counter" as const });
+const traitNames = ["chill", "sociability", "agreeableness"] as const;
+const host = ({ status }: ListedNara) => status.hostStats;
 
-function metricsAnswer(metrics: readonly Metric[]): MeshResponse {
-  const lines = metrics.flatMap(({ name, help, type, samples }) => [
+function ownMetrics({ ledger, projections: { teases }, journeys }: WebApiDeps): readonly string[] {
+  const by = (label: string, counts: ReadonlyMap<string, number>): readonly Sample[] =>
+    [...counts].map(([key, value]) => ({ labels: { [label]: key }, value }));
+  const completed = { labels: {}, value: journeys().length };
+  return [
+    metric("nara_events_total", "events in memory", by("service", ledger.countsByKind()), "gauge"),
+    metric("nara_teases_given_total", "teases by a nara", by("name", teases.givenByName())),
+    metric("nara_teases_received_total", "teases of a nara", by("name", teases.receivedByName())),
+    metric("nara_journeys_completed_total", "postcards that came home", [completed]),
+  ];
+}
+
+/** @param type by Prometheus' convention, the names of counters end in `_total` */
+const metric = (
+  name: string,
+  help: string,
+  samples: readonly Sample[],
+  type = name.endsWith("_total") ? "counter" : "gauge",
+): string =>
+  [
     `# HELP ${name} ${help}`,
     `# TYPE ${name} ${type}`,
     ...samples.map(({ labels, value }) => `${name}${labelsShown(labels)} ${value}`),
-  ]);
+  ].join("\n");
+
+function metricsAnswer(metrics: readonly string[]): MeshResponse {
   return {
     status: 200,
     headers: new Map([["content-type", "text/plain; charset=utf-8"]]),
-    body: utf8(`${lines.join("\n")}\n`),
+    body: utf8(`${metrics.join("\n")}\n`),
   };
 }
 

@@ -4,18 +4,17 @@
  * reference allows these requests to everybody (docs/reference/protocol/ui-and-api.md §d).
  */
 import type { MeshResponse } from "../base/ports.ts";
-import { goString } from "../codec/go-format.ts";
 import { decodeGo, decodeGoStream, encodeGo, map, raw, struct, text } from "../codec/go-types.ts";
 import { fromUtf8 } from "../codec/utf8.ts";
 import { createReplayGuard } from "../mesh/router.ts";
 import { verifyRequest } from "../mesh/wire/auth.ts";
-import { bodyTooLarge, jsonText, methodNotAllowed, textAnswer } from "../mesh/wire/http.ts";
+import { bodyTooLarge, methodNotAllowed, textAnswer } from "../mesh/wire/http.ts";
 import type { Note } from "../services/stash/note.ts";
 import {
-  listOf,
-  mapOf,
-  type StashOfWebApi,
-  type WebApiParts,
+  type Json,
+  jsonResponse,
+  RawJson,
+  type WebApiDeps,
   type WebQuestion,
   type WebRoute,
 } from "./route.ts";
@@ -23,7 +22,7 @@ import {
 /** The reference's web interface shows the message. */
 const notOwner = (why: string): MeshResponse => {
   const message = `Only the owner of this nara can do this: ${why}`;
-  return jsonText(mapOf({ success: "false", message: goString(message) }), { status: 401 });
+  return jsonResponse({ success: false, message }, 401);
 };
 
 /** Larger than the text of a postcard. */
@@ -31,8 +30,8 @@ const maxBodyBytes = 64 * 1024;
 
 const startRequest = struct({ message: text });
 
-export function ownerRoutes(parts: WebApiParts): readonly WebRoute[] {
-  const { me, clock, crypto, countDrop } = parts;
+export function ownerRoutes(deps: WebApiDeps): readonly WebRoute[] {
+  const { me, clock, crypto, countDrop } = deps;
   const replays = createReplayGuard(clock);
   const keyOf = (name: string) => (name === me.name ? me.publicKey : undefined);
 
@@ -69,98 +68,75 @@ export function ownerRoutes(parts: WebApiParts): readonly WebRoute[] {
     const read = decodeGoStream(startRequest, fromUtf8(body));
     if (!read.ok) return textAnswer(400, "Invalid JSON");
     if (read.value.message === "") return textAnswer(400, "Message is required");
-    if (parts.startJourney === undefined) {
+    if (deps.startJourney === undefined) {
       return textAnswer(503, "World journey not initialized");
     }
-    const started = await parts.startJourney(read.value.message);
+    const started = await deps.startJourney(read.value.message);
     if (!started.ok) return textAnswer(500, started.refusal);
     const { id, message } = started.value;
-    return jsonText(mapOf({ success: "true", id: goString(id), message: goString(message) }));
+    return jsonResponse({ success: true, id, message });
   };
-
-  const noStash = (): MeshResponse => textAnswer(501, "Stash service not initialized");
-  const { stash } = parts;
-  const stashed = stash === undefined ? undefined : stashAnswers({ ...parts, stash });
 
   return [
     forOwner("/world/start", "POST", start),
-    forOwner("/api/stash/status", "GET", stashed?.status ?? noStash),
-    forOwner("/api/stash/confidants", "GET", stashed?.confidants ?? noStash),
-    forOwner("/api/stash/update", "POST", stashed?.update ?? noStash),
-    forOwner("/api/stash/recover", "POST", stashed?.recover ?? noStash),
+    forOwner("/api/stash/status", "GET", () => jsonResponse(stashStatus(deps))),
+    forOwner("/api/stash/confidants", "GET", () =>
+      jsonResponse({ confidants: confidantsOf(deps) }),
+    ),
+    forOwner("/api/stash/update", "POST", ({ body }) => updateStash(body, deps)),
+    // The recovery has started automatically with the nara.
+    forOwner("/api/stash/recover", "POST", () =>
+      jsonResponse({ success: true, message: "Stash recovery initiated from confidants" }),
+    ),
   ];
+}
+
+const confidantsOf = ({ stash, neighbour }: WebApiDeps): Json =>
+  stash.views.stash().confidants.map((name) => {
+    const { status, life } = neighbour(name) ?? {};
+    return {
+      id: status?.id ?? "",
+      name,
+      status: "confirmed",
+      memory_mode: status?.memoryMode ?? "",
+      online: life?.online === "ONLINE",
+    };
+  });
+
+function stashStatus(deps: WebApiDeps): Json {
+  const note = deps.stash.note();
+  const { wanted, keeping } = deps.stash.views.stash();
+  return {
+    has_stash: note !== undefined,
+    my_stash: note === undefined ? null : noteShown(note),
+    confidants: confidantsOf(deps),
+    target_count: wanted,
+    metrics: {
+      stashes_stored: keeping.owners,
+      total_bytes: keeping.bytes,
+      storage_limit: keeping.room,
+    },
+  };
 }
 
 const anyObject = map(raw);
 
-/**
- * The answers about the stash for the reference's editor. Only the owner gets them
- * (docs/reference/protocol/ui-and-api.md §b). A note that is not a JSON object is shown as `{"note": …}`.
- */
-function stashAnswers(parts: Pick<WebApiParts, "neighbour"> & { readonly stash: StashOfWebApi }) {
-  const { stash } = parts;
-
-  const confidants = (): string =>
-    listOf(
-      stash.views.stash().confidants.map((name) => {
-        const { status, life } = parts.neighbour(name) ?? {};
-        return mapOf({
-          id: goString(status?.id ?? ""),
-          name: goString(name),
-          status: goString("confirmed"),
-          memory_mode: goString(status?.memoryMode ?? ""),
-          online: String(life?.online === "ONLINE"),
-        });
-      }),
-    );
-
+/** The reference's editor expects a JSON object, so any other note is shown as `{"note": …}`. */
+function noteShown({ text, savedAtMs }: Note): Json {
+  const read = decodeGo(anyObject, text);
+  const isObject = read.ok && read.value !== null;
   return {
-    status(): MeshResponse {
-      const note = stash.note();
-      const { wanted, keeping } = stash.views.stash();
-      return jsonText(
-        mapOf({
-          has_stash: String(note !== undefined),
-          my_stash: note === undefined ? "null" : shown(note),
-          confidants: confidants(),
-          target_count: String(wanted),
-          metrics: mapOf({
-            stashes_stored: String(keeping.owners),
-            total_bytes: String(keeping.bytes),
-            storage_limit: String(keeping.room),
-          }),
-        }),
-      );
-    },
-
-    confidants: (): MeshResponse => jsonText(mapOf({ confidants: confidants() })),
-
-    async update({ body }: WebQuestion): Promise<MeshResponse> {
-      const read = decodeGoStream(raw, fromUtf8(body));
-      if (!read.ok || read.value === "") return textAnswer(400, "Invalid JSON");
-      const written = await stash.write(read.value);
-      const message = written.ok
-        ? "Stash updated and distributed to confidants"
-        : `Failed to distribute stash: ${written.refusal}`;
-      return jsonText(mapOf({ success: String(written.ok), message: goString(message) }));
-    },
-
-    /** The recovery has started automatically with the nara. */
-    recover: (): MeshResponse =>
-      jsonText(
-        mapOf({
-          success: "true",
-          message: goString("Stash recovery initiated from confidants"),
-        }),
-      ),
+    timestamp: Math.floor(savedAtMs / 1000),
+    data: isObject ? new RawJson(encodeGo(anyObject, read.value)) : { note: text },
   };
 }
 
-function shown({ text, savedAtMs }: Note): string {
-  const read = decodeGo(anyObject, text);
-  const isObject = read.ok && read.value !== null;
-  return mapOf({
-    timestamp: String(Math.floor(savedAtMs / 1000)),
-    data: isObject ? encodeGo(anyObject, read.value) : mapOf({ note: goString(text) }),
-  });
+async function updateStash(body: Uint8Array, { stash }: WebApiDeps): Promise<MeshResponse> {
+  const read = decodeGoStream(raw, fromUtf8(body));
+  if (!read.ok || read.value === "") return textAnswer(400, "Invalid JSON");
+  const written = await stash.write(read.value);
+  const message = written.ok
+    ? "Stash updated and distributed to confidants"
+    : `Failed to distribute stash: ${written.refusal}`;
+  return jsonResponse({ success: written.ok, message });
 }

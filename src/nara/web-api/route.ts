@@ -1,10 +1,9 @@
 /**
  * What the routes of the web API share: their type, their view of the nara, and how they print JSON.
  *
- * As in the reference, some responses are Go maps with sorted keys, and others are structs with keys in the
- * declared order. The print functions take and return JSON texts.
+ * As in the reference, most responses are Go maps with sorted keys, and others are structs with keys in the
+ * declared order.
  */
-
 import type { DropReason } from "../base/drops.ts";
 import type { ErrorLog } from "../base/listeners.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
@@ -12,9 +11,10 @@ import type { Outcome } from "../base/outcome.ts";
 import type { Clock, Crypto, MeshHeaders, MeshResponse } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { goFloat, goMap, goString } from "../codec/go-format.ts";
-import type { Ledger } from "../ledger/ledger-types.ts";
+import type { Ledger } from "../ledger/ledger.ts";
 import type { Life, Lives } from "../life/lives.ts";
 import type { WorkBudget } from "../mesh/endpoints/work-budget.ts";
+import { jsonText } from "../mesh/wire/http.ts";
 import type { Postcard } from "../mesh/wire/protocol.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import type { NaraStatus } from "../neighbours/status.ts";
@@ -23,11 +23,8 @@ import type { Stash } from "../services/stash/stash.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import type { Barrio } from "../view/view.ts";
 
-/** The part of the stash that the owner can use over HTTP. */
-export type StashOfWebApi = Pick<Stash, "note" | "views" | "write">;
-
 /** Only `startJourney` and `stash` can change the nara. */
-export interface WebApiParts {
+export interface WebApiDeps {
   /** Gets the exceptions of stream listeners. */
   readonly logger?: ErrorLog;
   readonly me: {
@@ -38,28 +35,12 @@ export interface WebApiParts {
   readonly clock: Pick<Clock, "nowNs" | "monotonicMs" | "yieldToEventLoop">;
   readonly crypto: Pick<Crypto, "verify">;
   readonly keyring: Pick<Keyring, "idOf" | "keyOf" | "keyOfId" | "nameOfId">;
-  readonly ledger: Pick<
-    Ledger,
-    | "about"
-    | "ofKind"
-    | "count"
-    | "countsByKind"
-    | "criticalCount"
-    | "events"
-    | "get"
-    | "isTrusted"
-    | "newest"
-    | "onAdd"
-    | "trustOf"
-    | "targeting"
-  >;
+  readonly ledger: Ledger;
   readonly projections: Projections;
   readonly lives: Pick<Lives, "lifeOf" | "names" | "believedEventsAbout">;
   readonly tierOf: TierOf;
-  /**
-   * In read-only mode, the nara does not list itself (the reference's `getNarae`, `http_api.go`).
-   */
-  isReadOnly?(): boolean;
+  /** In read-only mode, the nara does not list itself (the reference's `getNarae`, `http_api.go`). */
+  isReadOnly(): boolean;
   /** The current Status of this nara. */
   status(): NaraStatus;
   /** What this nara remembers about itself. */
@@ -68,11 +49,8 @@ export interface WebApiParts {
   barrioOf(neighbour: Neighbour): Barrio;
   neighbour(name: string): Neighbour | undefined;
   neighbours(): readonly Neighbour[];
-  /**
-   * The postcards of this nara that have come home, the latest first. Missing if there are no
-   * postcards.
-   */
-  journeys?(): readonly Postcard[];
+  /** The postcards of this nara that have come home, the latest first. */
+  journeys(): readonly Postcard[];
   /**
    * Sends a postcard for the owner. A refusal is a sentence for people. Undefined if no postcards
    * can be sent at the moment.
@@ -80,8 +58,7 @@ export interface WebApiParts {
   readonly startJourney?:
     | ((message: string) => Promise<Outcome<Pick<Postcard, "id" | "message">>>)
     | undefined;
-  /** Missing if there is no stash. */
-  readonly stash?: StashOfWebApi;
+  readonly stash: Pick<Stash, "note" | "views" | "write">;
   readonly workBudget: WorkBudget;
   countDrop(reason: DropReason): void;
 }
@@ -107,38 +84,57 @@ export interface WebRoute {
   answer(question: WebQuestion): MeshResponse | Promise<MeshResponse>;
 }
 
-export const nowS = (parts: Pick<WebApiParts, "clock">): number => secondsOf(parts.clock.nowNs());
+export const nowS = (deps: Pick<WebApiDeps, "clock">): number => secondsOf(deps.clock.nowNs());
 
-/** The content type of the inspector's answers. All other answers also name a charset. */
-export const plainJson = { contentType: "application/json" };
+/** Members that are undefined are omitted. */
+type JsonObject = { readonly [key: string]: Json | undefined };
 
-type Fields = Readonly<Record<string, string>>;
+export type Json =
+  | string
+  | number
+  | bigint
+  | boolean
+  | null
+  | RawJson
+  | JsonObject
+  | readonly Json[]
+  | ReadonlyMap<string, Json>;
 
-/** A Go map, with sorted keys. */
-export const mapOf = (fields: Fields): string =>
-  goMap(new Map(Object.entries(fields)), (json) => json);
+/** JSON that is printed already, like Go's `json.RawMessage`. */
+export class RawJson {
+  readonly text: string;
+  constructor(text: string) {
+    this.text = text;
+  }
+}
 
-/** A Go struct, with keys in the given order. */
-export const structOf = (fields: Fields): string =>
-  `{${Object.entries(fields)
-    .map(([key, json]) => `${goString(key)}:${json}`)
-    .join(",")}}`;
-
-export const listOf = (items: readonly string[]): string => `[${items.join(",")}]`;
-
-/** A Go slice that is null while it is empty. */
-export const listOrNull = (items: readonly string[]): string =>
-  items.length === 0 ? "null" : listOf(items);
-
-/**
- * A document that was read into Go's `map[string]interface{}` and printed again, with all keys
- * sorted.
- */
-export function sortedKeys(value: unknown): string {
+/** Prints a value like Go. Objects and maps are Go maps, so their keys are sorted. */
+export function goJson(value: Json): string {
   if (typeof value === "string") return goString(value);
   if (typeof value === "number") return goFloat(value);
-  if (typeof value === "boolean") return String(value);
-  if (Array.isArray(value)) return listOf(value.map(sortedKeys));
-  if (typeof value !== "object" || value === null) return "null";
-  return goMap(new Map<string, unknown>(Object.entries(value)), sortedKeys);
+  if (typeof value !== "object" || value === null) return String(value);
+  if (value instanceof RawJson) return value.text;
+  if (Array.isArray(value)) return `[${value.map(goJson).join(",")}]`;
+  return goMap(value instanceof Map ? value : new Map(membersOf(value as JsonObject)), goJson);
 }
+
+/** A Go struct, with keys in the given order. */
+export function structOf(fields: JsonObject): RawJson {
+  const members = membersOf(fields).map(([key, value]) => `${goString(key)}:${goJson(value)}`);
+  return new RawJson(`{${members.join(",")}}`);
+}
+
+const membersOf = (fields: JsonObject) =>
+  Object.entries(fields).filter((member): member is [string, Json] => member[1] !== undefined);
+
+/** A Go slice that is null while it is empty. */
+export const listOrNull = (items: readonly Json[]): Json => (items.length === 0 ? null : items);
+
+export const jsonResponse = (value: Json, status = 200): MeshResponse =>
+  jsonText(goJson(value), { status });
+
+/** A route that always responds with JSON. */
+export const jsonRoute = (path: string, read: () => Json): WebRoute => ({
+  path,
+  answer: () => jsonResponse(read()),
+});

@@ -3,20 +3,18 @@
  * `/proximity` (ui-and-api §b).
  */
 import { nsPerS } from "../base/nanoseconds.ts";
-import { goFloat, goMap, goString } from "../codec/go-format.ts";
 import { quip } from "../events/quips.ts";
 import { isEvidence } from "../events/social.ts";
 import { areInSameBarrio, type BarrioGrid, type Coordinate, monthAt } from "../identity/barrio.ts";
-import { jsonText } from "../mesh/wire/http.ts";
 import type { Postcard } from "../mesh/wire/protocol.ts";
 import { hopsOf, isComplete, rewardsOf } from "../services/postcards/chain.ts";
 import {
-  listOf,
+  type Json,
+  jsonRoute,
   listOrNull,
-  mapOf,
   nowS,
   structOf,
-  type WebApiParts,
+  type WebApiDeps,
   type WebRoute,
 } from "./route.ts";
 
@@ -24,128 +22,88 @@ import {
 const recentShown = 5;
 const journeysShown = 20;
 
-export function socialAndPlacesRoutes(parts: WebApiParts): readonly WebRoute[] {
-  const { me, ledger, projections } = parts;
-  const server = goString(me.name);
+export function socialAndPlacesRoutes(deps: WebApiDeps): readonly WebRoute[] {
+  const { me, projections } = deps;
+  const server = me.name;
   return [
-    {
-      path: "/social/clout",
-      answer: () =>
-        jsonText(mapOf({ server, clout: goMap(projections.clout.scores(nowS(parts)), goFloat) })),
-    },
-    {
-      path: "/social/teases",
-      answer() {
-        const teases = [...projections.teases.givenByName()]
-          .sort(([, one], [, other]) => other - one)
-          .map(([actor, count]) => structOf({ actor: goString(actor), count: String(count) }));
-        return jsonText(mapOf({ server, teases: listOrNull(teases) }));
-      },
-    },
-    {
-      path: "/social/recent",
-      answer() {
-        const events = ledger
-          .newest(recentShown, (event) => event.kind === "social" && !isEvidence(event.payload))
-          .flatMap(({ kind, payload, tsNs }) =>
-            kind === "social"
-              ? [
-                  mapOf({
-                    actor: goString(payload.actor),
-                    target: goString(payload.target),
-                    reason: goString(payload.reason),
-                    message: goString(quip(payload.reason, payload.target)),
-                    timestamp: String(tsNs / nsPerS),
-                  }),
-                ]
-              : [],
-          );
-        return jsonText(mapOf({ server, events: listOrNull(events) }));
-      },
-    },
-    {
-      path: "/world/journeys",
-      answer() {
-        const journeys = (parts.journeys?.() ?? []).slice(0, journeysShown).map(journeyShown);
-        return jsonText(mapOf({ server, journeys: listOrNull(journeys) }));
-      },
-    },
-    {
-      path: "/network/map",
-      answer: () => jsonText(mapOf({ server, nodes: listOf(nodesOf(parts)) })),
-    },
-    {
-      path: "/proximity",
-      answer() {
-        const map: BarrioGrid = {
-          gridMs: projections.roundTrips.gridMs(),
-          month: monthAt(parts.clock.nowNs(), 0),
-        };
-        const here = { name: me.name, coordinate: parts.status().coordinates };
-        const members = parts
-          .neighbours()
-          .filter(({ name, status }) =>
-            areInSameBarrio(here, { name, coordinate: status.coordinates }, map),
-          );
-        return jsonText(
-          mapOf({
-            server,
-            barrio_emoji: goString(parts.barrio().emoji),
-            barrio_members: listOrNull(members.map(({ name }) => goString(name))),
-            grid_size: goFloat(map.gridMs),
-          }),
-        );
-      },
-    },
+    jsonRoute("/social/clout", () => ({ server, clout: projections.clout.scores(nowS(deps)) })),
+    jsonRoute("/social/teases", () => {
+      const teases = [...projections.teases.givenByName()]
+        .sort(([, one], [, other]) => other - one)
+        .map(([actor, count]) => structOf({ actor, count }));
+      return { server, teases: listOrNull(teases) };
+    }),
+    jsonRoute("/social/recent", () => ({ server, events: listOrNull(recentSocialEvents(deps)) })),
+    jsonRoute("/world/journeys", () => {
+      const journeys = deps.journeys().slice(0, journeysShown).map(journeyShown);
+      return { server, journeys: listOrNull(journeys) };
+    }),
+    jsonRoute("/network/map", () => ({ server, nodes: nodesOf(deps) })),
+    jsonRoute("/proximity", () => proximityOf(deps)),
   ];
 }
 
-const nodesOf = (parts: WebApiParts): readonly string[] => [
-  mapOf({
-    name: goString(parts.me.name),
-    coordinates: placeShown(parts.status().coordinates),
-    online: "true",
-    is_self: "true",
-  }),
-  ...parts.neighbours().map(({ name, status, life: { online }, roundTrip }) => {
-    return mapOf({
-      name: goString(name),
-      coordinates: placeShown(status.coordinates),
-      online: String(online === "ONLINE"),
-      is_self: "false",
-      ...(roundTrip && {
-        rtt_to_us: goFloat(roundTrip.lastMs),
-        avg_rtt: goFloat(roundTrip.averageMs),
-      }),
-    });
-  }),
+const recentSocialEvents = ({ ledger }: WebApiDeps): readonly Json[] =>
+  ledger
+    .newest(recentShown, (event) => event.kind === "social" && !isEvidence(event.payload))
+    .filter((event) => event.kind === "social")
+    .map(({ payload: { actor, target, reason }, tsNs }) => ({
+      actor,
+      target,
+      reason,
+      message: quip(reason, target),
+      timestamp: tsNs / nsPerS,
+    }));
+
+function proximityOf(deps: WebApiDeps): Json {
+  const grid: BarrioGrid = {
+    gridMs: deps.projections.roundTrips.gridMs(),
+    month: monthAt(deps.clock.nowNs(), 0),
+  };
+  const here = { name: deps.me.name, coordinate: deps.status().coordinates };
+  const members = deps
+    .neighbours()
+    .filter(({ name, status }) =>
+      areInSameBarrio(here, { name, coordinate: status.coordinates }, grid),
+    );
+  return {
+    server: deps.me.name,
+    barrio_emoji: deps.barrio().emoji,
+    barrio_members: listOrNull(members.map(({ name }) => name)),
+    grid_size: grid.gridMs,
+  };
+}
+
+const nodesOf = (deps: WebApiDeps): readonly Json[] => [
+  {
+    name: deps.me.name,
+    coordinates: placeShown(deps.status().coordinates),
+    online: true,
+    is_self: true,
+  },
+  ...deps.neighbours().map(({ name, status, life, roundTrip }) => ({
+    name,
+    coordinates: placeShown(status.coordinates),
+    online: life.online === "ONLINE",
+    is_self: false,
+    rtt_to_us: roundTrip?.lastMs,
+    avg_rtt: roundTrip?.averageMs,
+  })),
 ];
 
-const placeShown = (place: Coordinate | undefined): string =>
-  place === undefined
-    ? "null"
-    : structOf({
-        x: goFloat(place.x),
-        y: goFloat(place.y),
-        height: goFloat(place.height),
-        error: goFloat(place.error),
-      });
+const placeShown = (place: Coordinate | undefined): Json =>
+  place ? structOf({ x: place.x, y: place.y, height: place.height, error: place.error }) : null;
 
-const journeyShown = (card: Postcard): string =>
-  mapOf({
-    id: goString(card.id),
-    message: goString(card.message),
-    originator: goString(card.originator),
-    hops: listOf(
-      hopsOf(card).map(({ nara, timestamp, stamp, signature }) =>
-        mapOf({
-          nara: goString(nara),
-          timestamp: String(timestamp),
-          stamp: goString(stamp),
-          signature: goString(signature),
-        }),
-      ),
-    ),
-    rewards: goMap(rewardsOf(card), goFloat),
-    complete: String(isComplete(card)),
-  });
+const journeyShown = (card: Postcard): Json => ({
+  id: card.id,
+  message: card.message,
+  originator: card.originator,
+  hops: hopsOf(card).map(({ nara, timestamp, stamp, signature }) => ({
+    nara,
+    timestamp,
+    stamp,
+    signature,
+  })),
+  rewards: rewardsOf(card),
+  complete: isComplete(card),
+});

@@ -84,7 +84,6 @@ test("the owner gets the reason if something is not possible", async () => {
   expect(await said("/world/start", '{"message":"hi"}')).toBe(
     "503 World journey not initialized\n",
   );
-  expect(await said("/api/stash/update", "{}")).toBe("501 Stash service not initialized\n");
   expect(await said("/world/start", "x".repeat(70_000))).toBe("413 Request body too large\n");
 });
 

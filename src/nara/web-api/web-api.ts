@@ -14,24 +14,14 @@
  */
 import { createListeners } from "../base/listeners.ts";
 import type { Cancel, MeshHandler } from "../base/ports.ts";
-import { goString } from "../codec/go-format.ts";
 import { describeEvent, type SyncEvent } from "../events/sync-event.ts";
-import {
-  cleanPath,
-  jsonText,
-  parseTarget,
-  textAnswer,
-  tooBusy,
-  unnamedCaller,
-} from "../mesh/wire/http.ts";
-import { inspectedBeliefRoutes, inspectedEventRoutes } from "./inspector.ts";
+import { cleanPath, parseTarget, textAnswer, tooBusy, unnamedCaller } from "../mesh/wire/http.ts";
+import { inspectorRoutes } from "./inspector.ts";
 import { metricsRoute } from "./metrics.ts";
 import { naraRoutes } from "./naras.ts";
 import { ownerRoutes } from "./owner.ts";
-import { mapOf, type WebApiParts, type WebRoute } from "./route.ts";
+import { goJson, jsonRoute, type WebApiDeps, type WebRoute } from "./route.ts";
 import { socialAndPlacesRoutes } from "./social-and-places.ts";
-
-export type { WebApiParts } from "./route.ts";
 
 /**
  * The path of the stream. An HTTP server that can stream answers it with {@link WebApi.subscribe}.
@@ -44,23 +34,22 @@ export interface WebApi extends Stream {
 }
 
 /** @param otherwise answers all other paths: the mesh endpoints, as on the reference's UI port */
-export function createWebApi(parts: WebApiParts, otherwise: MeshHandler): WebApi {
-  const { workBudget } = parts;
+export function createWebApi(deps: WebApiDeps, otherwise: MeshHandler): WebApi {
+  const { workBudget } = deps;
   const routes = [
-    ...naraRoutes(parts),
-    ...socialAndPlacesRoutes(parts),
-    ...inspectedEventRoutes(parts),
-    ...inspectedBeliefRoutes(parts),
-    metricsRoute(parts),
-    ...ownerRoutes(parts),
-    { path: "/", answer: () => jsonText(mapOf({ server: goString(parts.me.name) })) },
+    ...naraRoutes(deps),
+    ...socialAndPlacesRoutes(deps),
+    ...inspectorRoutes(deps),
+    metricsRoute(deps),
+    ...ownerRoutes(deps),
+    jsonRoute("/", () => ({ server: deps.me.name })),
     noStream,
   ];
   const exact = new Map(routes.map((route) => [route.path, route]));
   const prefixed = routes.filter(({ path }) => path !== "/" && path.endsWith("/"));
 
   return {
-    ...createStream(parts),
+    ...createStream(deps),
     async handle(request) {
       const target = parseTarget(request.target);
       if (target === undefined || cleanPath(target.rawPath) !== target.rawPath) {
@@ -71,12 +60,12 @@ export function createWebApi(parts: WebApiParts, otherwise: MeshHandler): WebApi
         exact.get(path) ?? prefixed.find((candidate) => path.startsWith(candidate.path));
       if (route === undefined) return otherwise(request);
       const rest = path.slice(route.path.length);
-      await parts.clock.yieldToEventLoop();
+      await deps.clock.yieldToEventLoop();
       // The route itself verifies the owner. All others need no name.
       const caller = unnamedCaller(request.headers);
       const retryAfterS = route.isForOwner === true ? undefined : workBudget.retryAfterS(caller);
       if (retryAfterS !== undefined) {
-        parts.countDrop("rate_limited");
+        deps.countDrop("rate_limited");
         return tooBusy(retryAfterS);
       }
       try {
@@ -109,7 +98,7 @@ export type Stream = ReturnType<typeof createStream>;
 /**
  * The stream of `/events`: new events as server-sent events (docs/reference/protocol/ui-and-api.md §b, SSE).
  */
-function createStream({ me, clock, ledger, logger }: WebApiParts) {
+function createStream({ me, clock, ledger, logger }: WebApiDeps) {
   const listeners = createListeners<string>(logger);
   let stopListening: Cancel = () => {};
 
@@ -141,7 +130,7 @@ function createStream({ me, clock, ledger, logger }: WebApiParts) {
         });
       }
       const unsubscribe = listeners.add(listener);
-      listener(`event: connected\ndata: {"server":${goString(me.name)}}\n\n`);
+      listener(`event: connected\ndata: ${goJson({ server: me.name })}\n\n`);
       return () => {
         unsubscribe();
         if (listeners.size === 0) stopListening();
@@ -152,14 +141,14 @@ function createStream({ me, clock, ledger, logger }: WebApiParts) {
 
 function eventText(event: SyncEvent): string {
   const { icon, text, detail } = describeEvent(event);
-  const data = mapOf({
-    id: goString(event.id),
-    service: goString(event.kind),
-    timestamp: String(event.tsNs),
-    emitter: goString(event.emitter),
-    icon: goString(icon),
-    text: goString(text),
-    detail: goString(detail),
+  const data = goJson({
+    id: event.id,
+    service: event.kind,
+    timestamp: event.tsNs,
+    emitter: event.emitter,
+    icon,
+    text,
+    detail,
   });
   return `event: ${event.kind}\ndata: ${data}\n\n`;
 }

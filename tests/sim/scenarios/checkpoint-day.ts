@@ -1,4 +1,4 @@
-import { chainOf } from "../../../src/nara/services/recall/details.ts";
+import { chainOf } from "../../../src/nara/services/checkpoints/checkpoints-view.ts";
 import { partOf, scenario } from "../scenario.ts";
 
 /**

@@ -1,6 +1,6 @@
 import type { Guide } from "../../../src/nara/base/ports.ts";
 import { reportedPresence } from "../../../src/nara/life/reports.ts";
-import { chainOf } from "../../../src/nara/services/recall/details.ts";
+import { chainOf } from "../../../src/nara/services/checkpoints/checkpoints-view.ts";
 import { scenario } from "../scenario.ts";
 import type { SimulatedNara } from "../simulated-nara.ts";
 

@@ -1,7 +1,7 @@
 import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
 import { bringsKey } from "../../../src/nara/events/sync-event.ts";
 import { reportedPresence } from "../../../src/nara/life/reports.ts";
-import { chainOf } from "../../../src/nara/services/recall/details.ts";
+import { chainOf } from "../../../src/nara/services/checkpoints/checkpoints-view.ts";
 import { type ScenarioParts, scenario } from "../scenario.ts";
 import type { SimulatedNara } from "../simulated-nara.ts";
 

@@ -18,9 +18,9 @@ import { latestCheckpointOf, provenOnly } from "../../ledger/queries.ts";
 import { provenOnlineMs } from "../../life/fold.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
 import { type ApiOf, builtInService } from "../../runtime/service.ts";
-import { command } from "../../runtime/service-api.ts";
+import { command, query, shortText } from "../../runtime/service-api.ts";
 import { presenceService } from "../presence/presence.ts";
-import { type AnswerView, answerView, type CheckpointsView } from "./checkpoints-view.ts";
+import { type AnswerView, answerView, type CheckpointsView, chainOf } from "./checkpoints-view.ts";
 import { type Figures, type Proposal, proposal, vote, voteWindowS } from "./messages.ts";
 import { createProposer } from "./proposer.ts";
 import { voteOn } from "./voting.ts";
@@ -67,16 +67,10 @@ export const checkpointsService = builtInService({
     };
 
     const proposer = createProposer(nara, {
-      schedule: nara.settings.checkpointSchedule,
-      onChange: nara.viewChanged,
       figuresOf,
       latestCheckpointOf: latestOf,
       isTrusted,
-      onlineNames: () =>
-        presence
-          .neighbours()
-          .filter(isOnline)
-          .map(({ name }) => name),
+      onlineNeighbours: () => presence.neighbours().filter(isOnline),
       whyOutOfDate,
     });
 
@@ -122,6 +116,7 @@ export const checkpointsService = builtInService({
       commands: {
         /** Proposes a checkpoint about this nara now. The view shows the vote and its result. */
         proposeCheckpoint: command({ takes: [], sends: true, run: proposer.ask }),
+        listCheckpoints: query([shortText], (name: string) => chainOf(nara, name)),
       },
       start() {
         nara.on(proposal, ({ payload }) => answer(payload));

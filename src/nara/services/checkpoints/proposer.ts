@@ -20,8 +20,8 @@ import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Texts } from "../../base/texts.ts";
 import { type CheckpointPayload, checkpoint } from "../../events/checkpoint.ts";
 import { newSyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
+import type { Neighbour } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import type { CheckpointSchedule } from "../../runtime/settings.ts";
 import { type BallotOutcome, type BallotView, ballotView } from "./checkpoints-view.ts";
 import {
   attestationVersion,
@@ -35,15 +35,13 @@ import {
 } from "./messages.ts";
 import { createRound, findAgreement, type Round, trimmedMeans, votesNeeded } from "./voting.ts";
 
-export interface ProposerParts {
-  readonly schedule: CheckpointSchedule;
+interface ProposerDeps {
   figuresOf(name: string): Figures | undefined;
   latestCheckpointOf(name: string): SyncEventOf<"checkpoint"> | undefined;
   isTrusted(name: string): boolean;
-  onlineNames(): readonly string[];
+  onlineNeighbours(): readonly Neighbour[];
   /** Why the figures of this nara may be out of date; undefined if they are not. */
   whyOutOfDate(): "notConnected" | "justStarted" | "wasDisconnected" | undefined;
-  onChange(): void;
 }
 
 type ProposerState =
@@ -64,11 +62,12 @@ const checkPeriodS = 60;
 /** Number of online neighbours that a proposal needs (§5). */
 const neighboursNeeded = votesNeeded + 1;
 
-export function createProposer(nara: ServiceContext, parts: ProposerParts) {
+export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
   const { me, clock } = nara;
-  const { schedule, figuresOf, isTrusted } = parts;
+  const { figuresOf, isTrusted } = deps;
+  const schedule = nara.settings.checkpointSchedule;
   const nowS = (): number => Number(clock.nowNs() / nsPerS);
-  const latest = () => parts.latestCheckpointOf(me.name);
+  const latest = () => deps.latestCheckpointOf(me.name);
   const latestAtS = (): number => Number(latest()?.payload.as_of_time ?? 0n);
   const uptimeOf = (name: string): bigint => figuresOf(name)?.totalUptimeS ?? 0n;
   const startedAtS = nowS();
@@ -81,7 +80,7 @@ export function createProposer(nara: ServiceContext, parts: ProposerParts) {
 
   const enter = (next: ProposerState): void => {
     state = next;
-    parts.onChange();
+    nara.viewChanged();
   };
 
   /** Unix seconds. */
@@ -98,10 +97,10 @@ export function createProposer(nara: ServiceContext, parts: ProposerParts) {
   const ask = (): Outcome<void> => {
     const texts = nara.texts().refusals;
     if (state.is !== "idle") return refuse(texts.stillVoting);
-    const why = parts.whyOutOfDate();
+    const why = deps.whyOutOfDate();
     if (why !== undefined) return refuse(texts[why]);
     if (nowS() - latestAtS() < minCheckpointIntervalS) return refuse(texts.hasCheckpoint);
-    const onlineCount = parts.onlineNames().length;
+    const onlineCount = deps.onlineNeighbours().length;
     if (onlineCount < neighboursNeeded)
       return refuse(texts.tooFewOnline(neighboursNeeded, onlineCount));
     const figures = figuresOf(me.name);
@@ -125,7 +124,9 @@ export function createProposer(nara: ServiceContext, parts: ProposerParts) {
     };
     const sent = nara.emit(proposal, payload);
     if (!sent.ok) return false;
-    const expected = parts.onlineNames().filter((name) => nara.keyring.idOf(name) !== "").length;
+    const expected = deps
+      .onlineNeighbours()
+      .filter(({ name }) => nara.keyring.idOf(name) !== "").length;
     const round = createRound({ ...payload, signature: sent.value.signature }, expected, isTrusted);
     enter({ is, round });
     nara.after(Number(voteWindowS) * 1000, () => {
@@ -149,7 +150,7 @@ export function createProposer(nara: ServiceContext, parts: ProposerParts) {
       nara.countDrop(reason ?? "stale");
       return;
     }
-    parts.onChange();
+    nara.viewChanged();
     const trusted = trustedVotesOf(round);
     const isDecided = findAgreement(round.proposal, trusted, () => 0n) !== undefined;
     if (isDecided || trusted.length >= Math.max(votesNeeded, round.expected)) close(round);
@@ -160,7 +161,7 @@ export function createProposer(nara: ServiceContext, parts: ProposerParts) {
     const counted = trusted.length >= votesNeeded ? trusted : votes;
     const agreed = findAgreement(round.proposal, counted, uptimeOf);
     const disagreement = votes.length < votesNeeded ? "tooFewVotes" : "noAgreement";
-    if (parts.whyOutOfDate() !== undefined) {
+    if (deps.whyOutOfDate() !== undefined) {
       fail(round, (texts) => texts.voteCutOff);
     } else if (agreed !== undefined) {
       void publish(round, agreed);

@@ -6,7 +6,7 @@ import {
   toFigures,
   toObservation,
 } from "./messages.ts";
-import { findAgreement, trimmedMeans, voteOn } from "./voting.ts";
+import { findAgreement, trimmedMean, trimmedMeans, voteOn } from "./voting.ts";
 
 const known: Figures = { restarts: 10n, totalUptimeS: 1000n, startTimeS: 5000n };
 const bob = { me: { name: "bob", id: "bob-id" }, figures: known, latestId: "bob's copy" };
@@ -92,4 +92,13 @@ test("one liar does not change the means of five similar votes", () => {
   const votes = names.slice(0, 5).map((name, at) => said(name, 10n + BigInt(at)));
   expect(trimmedMeans(votes).restarts).toBe(12n);
   expect(trimmedMeans([...votes, said("mallory", 40n)]).restarts).toBe(12n);
+});
+
+test("one false value among five does not change the trimmed mean", () => {
+  expect(trimmedMean([100n, 100n, 100n, 100n, 1_000_000n])).toBe(100n);
+});
+
+test("the trimmed mean does not depend on the order of the values", () => {
+  expect(trimmedMean([300n, 1n, 200n, 2n, 100n])).toBe(200n);
+  expect(trimmedMean([1n, 2n, 100n, 200n, 300n])).toBe(200n);
 });

@@ -7,7 +7,6 @@
 import type { DropReason } from "../../base/drops.ts";
 import { canonicalBase64 } from "../../codec/base64.ts";
 import { type CheckpointPayload, voterTolerance } from "../../events/checkpoint.ts";
-import { trimmedMean } from "../../projections/trimmed-mean.ts";
 import {
   type Attestation,
   attestationVersion,
@@ -116,8 +115,27 @@ function meanOf(figuresOfVotes: readonly Figures[], field: keyof Figures): bigin
   const median =
     values.toSorted((one, other) => Number(one - other))[(values.length - 1) >> 1] ?? 0n;
   const near = values.filter((value) => isNear(value, median, voterTolerance[field]));
-  const counted = near.length >= votesNeeded ? near : values;
-  return BigInt(trimmedMean(counted.map(Number)).mean);
+  return trimmedMean(near.length >= votesNeeded ? near : values);
+}
+
+/** The largest allowed ratio between a value and the median, and the largest distance from a median of 0. */
+const outlierRatio = 5n;
+const bandAroundZero = 10n;
+
+/**
+ * The mean without outliers, or 0 if there are no values (docs/reference/protocol/events-and-ledger.md §8, M and T).
+ * All divisions round toward zero.
+ */
+export function trimmedMean(values: readonly bigint[]): bigint {
+  const median = values.toSorted((left, right) => Number(left - right))[values.length >> 1];
+  if (median === undefined) return 0n;
+  const [near, far] =
+    median === 0n
+      ? [bandAroundZero, -bandAroundZero]
+      : [median / outlierRatio, median * outlierRatio];
+  const [lowest, highest] = median > 0n ? [near, far] : [far, near];
+  const kept = values.filter((value) => value >= lowest && value <= highest);
+  return kept.reduce((sum, value) => sum + value) / BigInt(kept.length);
 }
 
 /** The largest group of votes with the same signed facts. If several are equal, the first one. */

@@ -1,5 +1,6 @@
 /**
- * The clout that a nara gives itself, as its person sees it (docs/explanation/layout.md, Clout).
+ * The clout that a nara gives itself, as its user sees it, and its place among the others
+ * (docs/explanation/layout.md, Clout).
  *
  * The projection counts the events that are in the ledger at this moment. After a start there are none,
  * and the reports about one postcard arrive over minutes. So the number for the person follows the
@@ -18,10 +19,12 @@ import { waitAtMost } from "../../base/retry.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
 import { builtInService } from "../../runtime/service.ts";
+import { query } from "../../runtime/service-api.ts";
 import { historyService } from "../history/history.ts";
 import { maxAnswerDelayMs } from "../presence/howdy-coordinator.ts";
 import { presenceService } from "../presence/presence.ts";
-import { causeOf, cloutOrder, latestGain, type OwnCloutView, tenthsOf } from "./own-clout-view.ts";
+import { cloutLadder, cloutOrder, createGuideOpinions, guessOpinion } from "./clout-ladder.ts";
+import { causeOf, latestGain, type OwnCloutView, tenthsOf } from "./own-clout-view.ts";
 
 /** Neighbours that are offered an own event, until one stores it. Personalities ignore some events. */
 const maxOffers = 4;
@@ -62,6 +65,9 @@ export const ownCloutService = builtInService({
         projections.clout.scores(nowS()),
       );
 
+    const order = () => orderWith(view?.points ?? pointsNow());
+    const askGuidesAmong = createGuideOpinions(nara);
+
     const countNews = (): Pick<OwnCloutView, "points" | "countedAtMs" | "gain"> => {
       const [points, countedAtMs] = [pointsNow(), msOf(clock.nowNs())];
       const causes = news.splice(0).map((event) => ({
@@ -78,9 +84,9 @@ export const ownCloutService = builtInService({
 
     const update = (): void => {
       const { points, countedAtMs, gain } = countNews();
-      const order = orderWith(points);
-      const place = order.find(({ name }) => name === me.name)?.place ?? 0;
-      const next = { points, countedAtMs, gain, place, naras: order.length, isCurrent: true };
+      const ladder = orderWith(points);
+      const place = ladder.find(({ name }) => name === me.name)?.place ?? 0;
+      const next = { points, countedAtMs, gain, place, naras: ladder.length, isCurrent: true };
       if (JSON.stringify(next) === JSON.stringify(view)) return;
       view = next;
       nara.viewChanged();
@@ -155,11 +161,23 @@ export const ownCloutService = builtInService({
         nara.viewChanged();
         neighbourChanged();
       },
-      /** Null while the nara knows neither the present nor the last value. */
       /** The clout that this nara gives itself; null while it is unknown. */
       views: { clout: () => view },
+      commands: {
+        describeClout: query([], async () => {
+          const online = presence.neighbours().filter(isOnline);
+          const answers = await askGuidesAmong(online.map(({ name }) => name));
+          return cloutLadder(order(), answers, nara);
+        }),
+      },
       /** All naras by their clout. This nara has the points of the view. */
-      order: () => orderWith(view?.points ?? pointsNow()),
+      order,
+      /** The clout that another nara gives this one: its answer, or a guess; 0 if that is unknown. */
+      async opinionOf(name: string): Promise<number> {
+        const answers = await askGuidesAmong([name]);
+        const personality = presence.neighbour(name)?.status.personality;
+        return answers.get(name) ?? (personality && guessOpinion(personality, nara)) ?? 0;
+      },
       stop() {
         state = "off";
         stopReading();

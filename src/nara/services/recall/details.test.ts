@@ -11,7 +11,7 @@ import { createProjections } from "../../projections/projections.ts";
 import { addEvent } from "../../testing/add-event.ts";
 import { createVirtualClock } from "../../testing/virtual-clock.ts";
 import { createWatchedLives } from "../../testing/watched-lives.ts";
-import { cloutOrder } from "../own-clout/own-clout-view.ts";
+import { cloutOrder } from "../own-clout/clout-ladder.ts";
 import { acquaintance, distances, lifeViewOf } from "./details.ts";
 
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
@@ -35,17 +35,16 @@ function meetingOf(events: Happenings, ignored: Happenings = []) {
     addEvent(ledger, { ...event, emitter: From });
   }
   const ignoredTeases = {
+    get: () => undefined,
     all: () =>
       ignored.map(([svc, minutesAgo, payload]) =>
         newSyncEvent(svc, nowNs - minutesAgo * minute, payload),
       ),
   };
-  const parts = { myName: "ann", clock, ledger, projections, ignoredTeases, neighbours: () => [] };
-  const view = acquaintance("bob", { ...parts, giver }, new Map());
+  const view = acquaintance("bob", 0, { me: { name: "ann" }, ledger, ignoredTeases });
   const scores = projections.clout.scores(secondsOf(nowNs));
   const order = cloutOrder({ name: "ann", points: scores.get("ann") ?? 0 }, [], scores);
-  const lifeOfNara = (name: string) =>
-    lifeViewOf(name, { lives, projections, cloutOrder: () => order });
+  const lifeOfNara = (name: string) => lifeViewOf(name, order, { lives, projections });
   return {
     view,
     life: lifeOfNara("bob"),

@@ -1,50 +1,26 @@
 /** The details that pages show about single naras and the map. They are computed on request. */
 
-import { msOf, secondsOf } from "../../base/nanoseconds.ts";
-import type { Clock } from "../../base/ports.ts";
-import type { TierOf } from "../../base/tiers.ts";
+import { msOf } from "../../base/nanoseconds.ts";
 import { mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
 import { type Coordinate, isFinitePlace } from "../../identity/barrio.ts";
-import type { Ledger } from "../../ledger/ledger-types.ts";
-import { type FactReader, provenOnly } from "../../ledger/queries.ts";
-import type { Lives } from "../../life/lives.ts";
+import { provenOnly } from "../../ledger/queries.ts";
 import { uptimePeriods } from "../../life/reports.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
-import type { CloutGiver } from "../../projections/clout.ts";
-import type { Projections } from "../../projections/projections.ts";
 import { distanceMs } from "../../projections/proximity.ts";
-import type { ServiceContext } from "../../runtime/service.ts";
-import { isVerifiedVoter } from "../../trust/checkpoint-proof.ts";
-import type { IgnoredTeases } from "../../trust/intake.ts";
-import { type CheckpointView, figuresView } from "../checkpoints/checkpoints-view.ts";
-import {
-  type CloutLadderParts,
-  canGuessOpinions,
-  cloutAccordingTo,
-  type ScoresByGuide,
-} from "./clout-ladder.ts";
-import type { AcquaintanceView, DistanceView, LifeView } from "./recall-view.ts";
+import type { ReaderDeps, ServiceContext } from "../../runtime/service.ts";
+import type { CloutPlace } from "../own-clout/clout-ladder.ts";
 
-export interface AcquaintanceParts {
-  readonly myName: string;
-  readonly clock: Pick<Clock, "nowNs">;
-  readonly ledger: FactReader & Pick<Ledger, "trustOf">;
-  readonly giver: Pick<CloutGiver, "personality">;
-  readonly ignoredTeases: Pick<IgnoredTeases, "all">;
-  neighbours(): readonly Neighbour[];
-}
+export type AcquaintanceView = ReturnType<typeof acquaintance>;
 
-/** What this nara and another one have done together (`AcquaintanceView`). */
+/** What this nara and another one have done together. */
 export function acquaintance(
   name: string,
-  parts: AcquaintanceParts,
-  answers: ScoresByGuide,
-): AcquaintanceView {
-  const { myName, clock } = parts;
-  const proven = provenOnly(parts.ledger);
-  const ignored = parts.ignoredTeases.all().filter((tease) => mentionsOf(tease).includes(name));
-  const shared = [...proven.about(name), ...ignored].filter(
-    (event) => event.emitter === myName || mentionsOf(event).includes(myName),
+  opinionOfMe: number,
+  { me, ledger, ignoredTeases }: ReaderDeps<"ignoredTeases" | "ledger">,
+) {
+  const ignored = ignoredTeases.all().filter((tease) => mentionsOf(tease).includes(name));
+  const shared = [...provenOnly(ledger).about(name), ...ignored].filter(
+    (event) => event.emitter === me.name || mentionsOf(event).includes(me.name),
   );
   const teases = shared.flatMap((event) =>
     event.kind === "social" && event.payload.type === "tease" ? [event.payload] : [],
@@ -55,20 +31,18 @@ export function acquaintance(
     (earliest, { tsNs }) => (earliest === undefined || tsNs < earliest ? tsNs : earliest),
     undefined,
   );
-  const personality = parts.neighbours().find((one) => one.name === name)?.status.personality;
-  const nowS = secondsOf(clock.nowNs());
-  const guess = () =>
-    personality && canGuessOpinions(parts.giver.personality)
-      ? cloutAccordingTo(personality, proven.about(myName), nowS)
-      : undefined;
   return {
+    /** The earliest remembered event in which both appear, except reports; 0 if there is none. */
     sinceMs: earliestNs === undefined ? 0 : msOf(earliestNs),
+    /** Remembered teases between the two. */
     teases: {
-      byMe: teases.filter(({ actor }) => actor === myName).length,
-      ofMe: teases.filter(({ target }) => target === myName).length,
+      byMe: teases.filter(({ actor }) => actor === me.name).length,
+      ofMe: teases.filter(({ target }) => target === me.name).length,
     },
-    postcardsPassedOn: shared.filter((event) => isPassedOn(event, name, myName)).length,
-    opinionOfMe: (answers.get(name) ?? guess())?.get(myName) ?? 0,
+    /** Postcards of this nara that the other one has passed on. */
+    postcardsPassedOn: shared.filter((event) => isPassedOn(event, name, me.name)).length,
+    /** What the other one thinks of this nara, in points of clout; 0 if that is unknown. */
+    opinionOfMe,
   };
 }
 
@@ -78,51 +52,38 @@ const isPassedOn = (event: SyncEvent, carrier: string, writer: string): boolean 
   event.payload.actor === carrier &&
   event.payload.target === writer;
 
-export interface LifeParts extends Pick<CloutLadderParts, "cloutOrder"> {
-  readonly lives: Pick<Lives, "believedEventsAbout">;
-  readonly projections: Pick<Projections, "teases">;
-}
-
 /** The newest periods that a page shows. */
 const maxPeriods = 200;
 
-/** How a nara lives: when it was online, who its friends are, and its place on the ladder of clout. */
-export const lifeViewOf = (name: string, parts: LifeParts): LifeView => ({
-  bestFriends: parts.projections.teases.clearFriendsOf(name),
-  place: parts.cloutOrder().find((one) => one.name === name)?.place ?? 0,
-  online: uptimePeriods(name, parts.lives.believedEventsAbout(name))
+export type LifeView = ReturnType<typeof lifeViewOf>;
+export type OnlinePeriod = LifeView["online"][number];
+
+/** How a nara lives, this one or another one. */
+export const lifeViewOf = (
+  name: string,
+  cloutOrder: readonly CloutPlace[],
+  { lives, projections }: Pick<ServiceContext, "lives" | "projections">,
+) => ({
+  /** The nara that teases it most, and the one that it teases most. Not for a tie or a single tease. */
+  bestFriends: projections.teases.clearFriendsOf(name),
+  /** Its place on the ladder of clout; 0 if it has no clout. */
+  place: cloutOrder.find((step) => step.name === name)?.place ?? 0,
+  /** When it was online in the last days, the oldest first. `toMs` is undefined if it is still online. */
+  online: uptimePeriods(name, lives.believedEventsAbout(name))
     .filter(({ isOnline }) => isOnline)
     .slice(-maxPeriods)
     .map(({ startS, endS }) => ({ fromMs: startS * 1000, toMs: endS && endS * 1000 })),
 });
 
-/** Largest number of listed checkpoints: one a day for three months. */
-const maxCheckpoints = 100;
-
-export interface ChainParts {
-  readonly ledger: Parameters<typeof provenOnly>[0];
-  readonly keyring: Pick<ServiceContext["keyring"], "nameOfId">;
-  readonly trust: { readonly tierOf: TierOf };
-}
-
-/** The proven checkpoints about a nara, the latest first. */
-export function chainOf(parts: ChainParts, name: string): readonly CheckpointView[] {
-  return [...provenOnly(parts.ledger).targeting("checkpoint", name)]
-    .sort((one, other) => Number(other.payload.as_of_time - one.payload.as_of_time))
-    .slice(0, maxCheckpoints)
-    .map(({ id, payload }) => ({
-      id,
-      asOfMs: Number(payload.as_of_time) * 1000,
-      figures: figuresView(payload),
-      previousId: payload.previous_checkpoint_id,
-      voters: (payload.voter_ids ?? [])
-        .filter((id) => isVerifiedVoter(id, payload, { ...parts.trust, keyring: parts.keyring }))
-        .map((voterId) => ({
-          name: parts.keyring.nameOfId(voterId) ?? "",
-          id: voterId,
-          isSubject: voterId === payload.subject_id,
-        })),
-    }));
+/** How far away a neighbour is. */
+export interface DistanceView {
+  readonly name: string;
+  /** The usual round trip, in ms. */
+  readonly rttMs: number;
+  /** It was not measured, but follows from the places of both on the map of round trips. */
+  readonly isEstimated: boolean;
+  /** Its direction on that map, in radians; 0 if its place is unknown. */
+  readonly direction: number;
 }
 
 /**

@@ -1,26 +1,58 @@
 /** How an event appears in the timeline and in other lists of a page. */
 import { msOf } from "../../base/nanoseconds.ts";
-import type { CurrentTexts, Texts } from "../../base/texts.ts";
+import type { Texts } from "../../base/texts.ts";
 import type { EventDescription } from "../../events/event-kind.ts";
 import { isEvidence, isNotice, isOwnIdea, socialAction } from "../../events/social.ts";
 import { jokeKeyOfReason } from "../../events/social-reasons.ts";
-import { actorOf, describeEvent, type SyncEvent, targetOf } from "../../events/sync-event.ts";
-import type { Ledger } from "../../ledger/ledger-types.ts";
-import type { TimelineEntry } from "./recall-view.ts";
+import {
+  actorOf,
+  describeEvent,
+  type EventKindName,
+  type SyncEvent,
+  targetOf,
+} from "../../events/sync-event.ts";
+import type { ReaderDeps, TimelineNote } from "../../runtime/service.ts";
 
-export interface EntryParts {
-  readonly myName: string;
-  readonly texts: CurrentTexts;
-  readonly ledger: Pick<Ledger, "trustOf">;
+/** The kind of an event, or what else a line of the timeline is about. */
+type TimelineKind = EventKindName | TimelineNote["kind"] | "plaza" | "key-conflict";
+
+/** One line of the timeline (docs/reference/protocol/ui-and-api.md §b, event table). */
+export interface TimelineEntry {
+  readonly id: string;
+  readonly kind: TimelineKind;
+  readonly atMs: number;
+  readonly icon: string;
+  readonly text: string;
+  readonly detail: string;
+  /** The nara that the line is about, for its link and colour; "" for none. */
+  readonly about: string;
+  /** False for hearsay: an event that its author did not sign. */
+  readonly signed: boolean;
+  /** Whether the line tells an event. Other lines are never in the nara's memory. */
+  readonly isEvent: boolean;
+  /** Whether my nara did it, or it happened to my nara. */
+  readonly isMine: boolean;
+  /** What happened exactly, for kinds that tell different things: "tease", "restart", "MISSING". */
+  readonly action?: string;
+  /** The nara that did it or noticed it. Only events have it. */
+  readonly actor?: string;
+  /** The nara to which it was done. Only events have it. */
+  readonly target?: string;
+  /** Only teases have it: the nara teased by itself, and its person did not ask for it. */
+  readonly isOwnIdea?: boolean;
+  /** Only games have it: my nara has begun the game, so its owner has chosen the hand. */
+  readonly isChallenger?: boolean;
+  /** Only checkpoints have it: how long the voters say that the nara was awake in total. */
+  readonly uptimeS?: number;
 }
 
 /** The entry of an event that the nara remembers. */
 export const entryOf = (
   event: SyncEvent,
-  { myName, texts, ledger }: EntryParts,
+  { me, texts, ledger }: ReaderDeps<"ledger" | "texts">,
 ): TimelineEntry => ({
   ...descriptionOf(event, texts()),
-  ...lineOf(event, myName),
+  ...lineOf(event, me.name),
   id: event.id,
   atMs: msOf(event.tsNs),
   signed: ledger.trustOf(event.id)?.proof !== "vouched",

@@ -9,9 +9,9 @@ import { addEvent } from "../../testing/add-event.ts";
 import { createVirtualClock } from "../../testing/virtual-clock.ts";
 import { createWatchedLives } from "../../testing/watched-lives.ts";
 import { createIgnoredTeases } from "../../trust/intake.ts";
-import { createExplanations } from "./explanations.ts";
-import { memoryPage, memoryView } from "./recall.ts";
-import { type MemoryQuery, maxReasonsShown, type TimelineEntry } from "./recall-view.ts";
+import type { TimelineEntry } from "./event-entries.ts";
+import { explainBeliefs, explainEvent, maxReasonsShown } from "./explanations.ts";
+import { type MemoryQuery, memoryPage, memoryView } from "./recall.ts";
 
 const s = 1_000_000_000n;
 const everything: MemoryQuery = { kinds: [], name: "", words: "", cursor: "", limit: 10 };
@@ -25,9 +25,14 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
   const { lives, passUntil } = createWatchedLives(msOf(clock.nowNs()), { ledger });
   const ignoredTeases = createIgnoredTeases("me");
   for (const event of events) addEvent(ledger, event);
-  const parts = {
+  const nara = {
     texts: alwaysEnglish,
-    ...{ myName: "ann", clock, ledger, lives, projections, ignoredTeases },
+    me: { name: "ann" },
+    clock,
+    ledger,
+    lives,
+    projections,
+    ignoredTeases,
     arrivalOf: () => ({ path: "zine" as const, from: "bob" }),
   };
   return {
@@ -37,8 +42,9 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
     passUntil,
     ignoredTeases,
     recall: {
-      ...createExplanations(parts),
-      page: (query: MemoryQuery) => memoryPage(query, parts),
+      event: (id: string) => explainEvent(id, nara),
+      beliefs: (name: string, agoMs: number) => explainBeliefs(name, agoMs, nara),
+      page: (query: MemoryQuery) => memoryPage(query, nara),
       memory: (mode: MemoryMode) => memoryView(ledger, mode),
     },
   };

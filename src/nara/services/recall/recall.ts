@@ -4,33 +4,38 @@
  */
 
 import * as v from "valibot";
-import { accept } from "../../base/outcome.ts";
 import { wholeNumber } from "../../base/schemas.ts";
 import type { Texts } from "../../base/texts.ts";
 import { hasWords } from "../../codec/written-text.ts";
 import type { EventKindName, SyncEvent } from "../../events/sync-event.ts";
 import type { MemoryMode } from "../../identity/host.ts";
-import type { Ledger } from "../../ledger/ledger-types.ts";
-import { isOnline } from "../../neighbours/neighbour.ts";
-import { builtInService } from "../../runtime/service.ts";
-import { command, type SchemasOf, shortText } from "../../runtime/service-api.ts";
+import type { ForgetReason, Ledger } from "../../ledger/ledger-types.ts";
+import { builtInService, type ReaderDeps } from "../../runtime/service.ts";
+import { query, shortText } from "../../runtime/service-api.ts";
 import { coordinatesService } from "../coordinates/coordinates.ts";
 import { ownCloutService } from "../own-clout/own-clout.ts";
-import { cloutLadder, createGuideOpinions } from "./clout-ladder.ts";
-import { acquaintance, chainOf, distances, lifeViewOf } from "./details.ts";
-import { descriptionOf, type EntryParts, entryOf, jokeKeyOfEvent } from "./event-entries.ts";
-import { createExplanations } from "./explanations.ts";
-import type { MemoryOfKind, MemoryPage, MemoryQuery, MemoryView } from "./recall-view.ts";
+import { acquaintance, distances, lifeViewOf } from "./details.ts";
+import { descriptionOf, entryOf, jokeKeyOfEvent } from "./event-entries.ts";
+import { explainBeliefs, explainEvent } from "./explanations.ts";
 
 const textList = (maxLength: number): v.GenericSchema<readonly string[]> =>
   v.pipe(v.array(shortText), v.maxLength(maxLength));
 
-const querySchema = v.object({
+/** A search in the memory. */
+export type MemoryQuery = Readonly<v.InferOutput<typeof memoryQuery>>;
+
+const memoryQuery = v.object({
+  /** Names of kinds. An empty list means all. */
   kinds: textList(32),
+  /** A part of the name of the actor, the target or the emitter; "" for all naras. */
   name: shortText,
+  /** A part of the text of the event, in any case; "" for all texts. */
   words: shortText,
+  /** The keys of the page's jokes that contain `words`. The nara does not have the texts of jokes. */
   jokeKeys: v.optional(textList(256)),
+  /** The cursor of the page before; "" for the first page. */
   cursor: shortText,
+  /** Largest number of lines. */
   limit: wholeNumber(1),
 });
 
@@ -39,95 +44,65 @@ export const recallService = builtInService({
   needs: { coordinates: coordinatesService, ownClout: ownCloutService },
   viewIntervalMs: 500,
   setup(nara, { coordinates, ownClout }) {
-    const deps = {
-      ...nara,
-      clock: { ...nara.clock, after: nara.after },
-      myName: nara.me.name,
-      giver: nara.identity,
-      cloutOrder: ownClout.order,
-    };
-    const explanations = createExplanations(deps);
-    const askGuidesAmong = createGuideOpinions(deps);
-
-    const describeAcquaintance = async (name: string) =>
-      acquaintance(name, deps, await askGuidesAmong([name]));
-    const describeClout = async () => {
-      const online = nara.neighbours().filter(isOnline);
-      return cloutLadder(deps, nara.texts(), await askGuidesAmong(online.map(({ name }) => name)));
-    };
-
     nara.ledger.onAdd(nara.viewChanged);
     nara.ledger.onForget(nara.viewChanged);
     return {
       views: { memory: () => memoryView(nara.ledger, nara.settings.memory.mode) },
       commands: {
-        /** Remembered events, page by page. */
-        recallEvents: query([querySchema], (wanted: MemoryQuery) => memoryPage(wanted, deps)),
+        recallEvents: query([memoryQuery], (wanted: MemoryQuery) => memoryPage(wanted, nara)),
         /** Null if the nara does not remember the event. */
-        explainEvent: query([shortText], (id: string) => explanations.event(id) ?? null),
-        /** The beliefs about a nara, now (`agoMs` 0) or earlier, and the events behind them. */
-        explainBeliefs: query([shortText, wholeNumber(0)], explanations.beliefs),
-        /** The proven checkpoints about a nara, the latest first. */
-        listCheckpoints: query([shortText], (name: string) => chainOf(nara, name)),
-        /** How far away the online neighbours are, the nearest first. */
+        explainEvent: query([shortText], (id: string) => explainEvent(id, nara) ?? null),
+        explainBeliefs: query([shortText, wholeNumber(0)], (name: string, agoMs: number) =>
+          explainBeliefs(name, agoMs, nara),
+        ),
         listDistances: query([], () => distances(coordinates.place(), nara.neighbours())),
-        /** What this nara and another one have done together. */
-        describeAcquaintance: query([shortText], describeAcquaintance),
-        describeLife: query([shortText], (name: string) => lifeViewOf(name, deps)),
-        /** How popular all naras are, in the view of this one and of its neighbours. */
-        describeClout: query([], describeClout),
+        describeAcquaintance: query([shortText], async (name: string) =>
+          acquaintance(name, await ownClout.opinionOf(name), nara),
+        ),
+        describeLife: query([shortText], (name: string) =>
+          lifeViewOf(name, ownClout.order(), nara),
+        ),
       },
     };
   },
 });
 
-/** A command that only reads, and cannot be refused. */
-const query = <Args extends readonly unknown[], Result>(
-  takes: SchemasOf<Args>,
-  read: (...args: Args) => Result | Promise<Result>,
-) =>
-  command<Args, Result>({
-    takes,
-    sends: false,
-    run: async (...args) => accept(await read(...args)),
-  });
+export type MemoryView = ReturnType<typeof memoryView>;
+export type MemoryOfKind = MemoryView["kinds"][number];
 
-type Remembered = Pick<
-  Ledger,
-  "capacity" | "count" | "countNaming" | "countsByKind" | "forgotten" | "vouchedCount"
->;
-
-export const memoryView = (ledger: Remembered, mode: MemoryMode): MemoryView => ({
+/** How many events the nara remembers, and how many it has forgotten since its start. */
+export const memoryView = (ledger: Ledger, mode: MemoryMode) => ({
   mode,
+  /** Largest number of events. */
   capacity: ledger.capacity,
   held: ledger.count(),
+  /** Number of events that their author has not signed. Other naras vouch for them. */
   hearsay: ledger.vouchedCount(),
+  /** Kinds with remembered or forgotten events, in alphabetical order. */
   kinds: kindsIn(ledger),
 });
 
-/** Whether a newer or better proven event says the same (see `LossReason`). */
-const isReplaced = (reason: string): boolean =>
-  reason === "ping_retention" || reason === "replaced";
+/** Nothing is lost if a newer or better proven event says the same. */
+export type LossReason = Exclude<ForgetReason, "ping_retention" | "replaced">;
 
-function kindsIn(ledger: Remembered): readonly MemoryOfKind[] {
+const isLoss = (reason: string): boolean => reason !== "ping_retention" && reason !== "replaced";
+
+function kindsIn(ledger: Ledger) {
   const held = ledger.countsByKind();
   return Object.entries(ledger.forgotten())
     .map(([kind, reasons]) => ({
       kind: kind as EventKindName,
       held: held.get(kind as EventKindName) ?? 0,
+      /** Reasons with a count of 0 are missing. */
       forgotten: Object.fromEntries(
-        Object.entries(reasons).filter(([reason, count]) => count > 0 && !isReplaced(reason)),
-      ) as MemoryOfKind["forgotten"],
+        Object.entries(reasons).filter(([reason, count]) => count > 0 && isLoss(reason)),
+      ) as { readonly [Reason in LossReason]?: number },
     }))
     .filter((of) => of.held > 0 || Object.keys(of.forgotten).length > 0)
     .sort((one, other) => (one.kind < other.kind ? -1 : 1));
 }
 
-export interface MemoryPageParts extends EntryParts {
-  readonly ledger: SearchedLedger;
-}
-
-type SearchedLedger = Pick<Ledger, "count" | "countNaming" | "countsByKind" | "newest" | "trustOf">;
+export type MemoryPage = ReturnType<typeof memoryPage>;
 
 /** Largest number of lines in one page. It is limited, because a page is sent in one message. */
 const maxLines = 500;
@@ -140,14 +115,14 @@ const maxSearched = 20_000;
 /** All events that a nara remembers, page by page, with filters and a search. */
 export function memoryPage(
   { kinds, name, words, jokeKeys = [], cursor, limit }: MemoryQuery,
-  parts: MemoryPageParts,
-): MemoryPage {
-  const { ledger, texts } = parts;
+  nara: ReaderDeps<"ledger" | "texts">,
+) {
+  const { ledger, texts } = nara;
   const start = readCursor(cursor);
-  const isWanted = ofKinds(kinds);
   const found = words === "" ? undefined : idsWith(words, jokeKeys, ledger, texts());
   const fits = (event: SyncEvent): boolean =>
-    isWanted(event) && (found === undefined || found.has(event.id));
+    (kinds.length === 0 || kinds.includes(event.kind)) &&
+    (found === undefined || found.has(event.id));
   const named = name === "" ? undefined : (other: string) => other.includes(name);
   const total =
     named === undefined && found === undefined
@@ -159,8 +134,11 @@ export function memoryPage(
   const rest = ledger.newest(maxToRead, fits, { upToNs: start?.tsNs, named }).slice(skipped);
   const sent = rest.slice(0, lines);
   return {
-    entries: sent.map((event) => entryOf(event, parts)),
+    /** The newest first, by the time in the events. */
+    entries: sent.map((event) => entryOf(event, nara)),
+    /** The cursor for the next page; "" if there are no older events. */
     cursor: rest.length > lines ? cursorAfter(sent, start) : "",
+    /** Number of matching events on all pages. */
     total,
   };
 }
@@ -169,7 +147,7 @@ export function memoryPage(
 function idsWith(
   words: string,
   jokeKeys: readonly string[],
-  ledger: SearchedLedger,
+  ledger: Ledger,
   texts: Texts,
 ): ReadonlySet<string> {
   return new Set(
@@ -208,12 +186,7 @@ function cursorAfter(sent: readonly SyncEvent[], start: Cursor | undefined): str
   return `${tsNs}+${before + withSameTime}`;
 }
 
-function ofKinds(kinds: readonly string[]): (event: SyncEvent) => boolean {
-  const wanted = new Set(kinds);
-  return wanted.size === 0 ? () => true : ({ kind }) => wanted.has(kind);
-}
-
-function countOf(ledger: SearchedLedger, kinds: readonly string[]): number {
+function countOf(ledger: Ledger, kinds: readonly string[]): number {
   if (kinds.length === 0) return ledger.count();
   const held: ReadonlyMap<string, number> = ledger.countsByKind();
   return [...new Set(kinds)].reduce((sum, kind) => sum + (held.get(kind) ?? 0), 0);

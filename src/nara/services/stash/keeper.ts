@@ -126,7 +126,8 @@ const returnMs = 45_000;
 /**
  * Sends a kept note back to its owner, 100–599 ms after the owner's hey_there
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §4, Push). After a restart, the owner knows no keys
- * yet and refuses messages of unknown naras. Then the runtime sends the note again later.
+ * yet and refuses messages of unknown naras. Then the runtime sends the note again later. If all attempts
+ * fail, the note stays here, and the owner's search requests it (own-note.ts).
  */
 export function createNoteReturns(
   nara: Pick<ServiceContext, "random" | "after" | "emit">,

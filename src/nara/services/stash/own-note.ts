@@ -40,11 +40,8 @@ import {
   whyNotFound,
 } from "./note-plan.ts";
 
-export interface OwnNoteParts {
-  readonly nara: Pick<
-    ServiceContext,
-    "me" | "mesh" | "clock" | "userData" | "texts" | "random" | "log" | "after" | "open" | "seal"
-  >;
+interface OwnNoteDeps {
+  readonly nara: ServiceContext;
   /** False if nobody can have a note from an earlier run. */
   readonly mayHaveNote: boolean;
   readonly confidantClient: ConfidantClient;
@@ -74,11 +71,11 @@ const nextTryMs = 1000;
 const keysKnownMs = 4000;
 const firstConfidantTimeoutMs = 12_000;
 
-export function createOwnNote(parts: OwnNoteParts) {
-  const { nara, confidantClient } = parts;
+export function createOwnNote(deps: OwnNoteDeps) {
+  const { nara, confidantClient } = deps;
   const { me, clock } = nara;
   let notes: OwnNotes = {};
-  let phase: NotePhase = parts.mayHaveNote ? "searching" : "settled";
+  let phase: NotePhase = deps.mayHaveNote ? "searching" : "settled";
   let link: MeshLink = "new";
   /** By name, because anybody can claim an id. */
   let peers = new Map<string, NotePeer>();
@@ -134,7 +131,7 @@ export function createOwnNote(parts: OwnNoteParts) {
       state: { is: earlySenders.delete(name) ? "unsure" : "unasked" },
       pending: undefined,
     });
-    const online = parts.candidates().map((candidate) => ({
+    const online = deps.candidates().map((candidate) => ({
       ...(peers.get(candidate.name) ?? newPeer(candidate.name)),
       ...candidate,
     }));
@@ -153,7 +150,7 @@ export function createOwnNote(parts: OwnNoteParts) {
     if (link === "ready")
       for (const request of plan(situation(), clock.monotonicMs())) void send(request);
     if (keepers(situation()).length > 0) onKept();
-    parts.onChange();
+    deps.onChange();
   };
 
   const send = async (request: NoteRequest): Promise<void> => {
@@ -193,7 +190,7 @@ export function createOwnNote(parts: OwnNoteParts) {
     const opened = nara.open(given);
     if (!opened.ok) {
       nara.log.error(`the note that ${from} sent back cannot be decrypted: ${opened.refusal}`);
-      if (receivedCopies === 0) parts.onRecovered(0);
+      if (receivedCopies === 0) deps.onRecovered(0);
       return { is: "empty", atMs };
     }
     const copy = readNote(opened.value, me.id, given.storedAtS);
@@ -203,12 +200,12 @@ export function createOwnNote(parts: OwnNoteParts) {
     }
     if (takeCopy(copy.value)) void storeOnDevice();
     const version = copy.value.savedAtMs;
-    if (version === notes.note?.savedAtMs) parts.onRecovered(++receivedCopies);
+    if (version === notes.note?.savedAtMs) deps.onRecovered(++receivedCopies);
     return { is: "holding", version, atMs };
   };
 
   const search = (durationMs: number): void => {
-    if (phase !== "settled" && !checkConfidants(situation()).ok) parts.askPlaza();
+    if (phase !== "settled" && !checkConfidants(situation()).ok) deps.askPlaza();
     cancelSearch = nara.after(durationMs, () => {
       if (phase === "searching" && (link !== "ready" || !isSearchAnswered(situation()))) {
         for (const peer of peers.values()) if (peer.state.is === "paused") doubt(peer);
@@ -217,7 +214,7 @@ export function createOwnNote(parts: OwnNoteParts) {
         if (phase === "searching") nara.log.info(whyNotFound(situation().peers));
         phase = "settled";
         earlySenders.clear();
-        parts.onChange();
+        deps.onChange();
       }
       step();
     });
@@ -293,7 +290,7 @@ export function createOwnNote(parts: OwnNoteParts) {
       }
       for (const peer of peers.values()) doubt(peer);
       allDoubtedAtMs = clock.monotonicMs();
-      parts.onChange();
+      deps.onChange();
     },
 
     /** Sends the note to naras for the free places. Nobody waits for their answers. */

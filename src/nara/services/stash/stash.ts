@@ -45,26 +45,6 @@ import {
 import { type Candidate, keepers, wantedConfidants } from "./note-plan.ts";
 import { createOwnNote } from "./own-note.ts";
 
-/**
- * The note that others keep for this nara, and the notes that it keeps for others
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §4). The page requests the text of the note with a
- * command.
- */
-export interface StashView {
-  /** The nara still asks others for a note of an earlier run. */
-  readonly isSearching: boolean;
-  /** When the note was written; 0 if there is none. */
-  readonly savedAtMs: number;
-  /** There is an older version that the person has not replaced. */
-  readonly hasEarlier: boolean;
-  /** The naras that keep the current version of the note, sorted. */
-  readonly confidants: readonly string[];
-  /** Number of naras that should keep it. */
-  readonly wanted: number;
-  /** Notes that are kept for others. `room` is the largest number of owners. */
-  readonly keeping: { readonly owners: number; readonly bytes: number; readonly room: number };
-}
-
 /** Start of the search for naras that do not use the plaza. */
 const withoutPlazaMs = 10_000;
 /** Time between two checks of the confidants. */
@@ -75,6 +55,7 @@ const afterChauMs = 1000;
 const maxHeyThereAgeNs = 300_000_000_000n;
 
 export type Stash = ApiOf<typeof stashService>;
+export type StashView = ReturnType<Stash["views"]["stash"]>;
 
 export const stashService = builtInService({
   name: "stash",
@@ -184,12 +165,19 @@ export const stashService = builtInService({
       /** Whether this nara keeps a note for the nara with this name. */
       keepsNoteOf,
       views: {
-        stash: (): StashView => ({
+        /** The page requests the text of the note with a command. */
+        stash: () => ({
+          /** The nara still asks others for a note of an earlier run. */
           isSearching: own.isSearching(),
+          /** When the note was written; 0 if there is none. */
           savedAtMs: own.note()?.savedAtMs ?? 0,
+          /** There is an older version that the user has not replaced. */
           hasEarlier: own.earlier() !== undefined,
+          /** The naras that keep the current version of the note, sorted. */
           confidants: confidants().sort(),
+          /** Number of naras that should keep it. */
           wanted: wantedConfidants,
+          /** Notes that are kept for others. `room` is the largest number of owners. */
           keeping: { owners: keeper.count, bytes: keeper.bytes, room: room() },
         }),
       },

@@ -128,7 +128,7 @@ for (let at = 1n; at <= 200n; at++) {
   addEvent(ledger, newSyncEvent("social", at * 1_000_000_000n, payload));
 }
 const ask = askWithJokes(jokeTexts, async (query) =>
-  accept(memoryPage(query, { ledger, myName: "ann", texts: alwaysEnglish })),
+  accept(memoryPage(query, { ledger, me: { name: "ann" }, texts: alwaysEnglish })),
 );
 
 /** The lines that a person reads after a search. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { secondsOf } from "../../base/nanoseconds.ts";
-import { english } from "../../base/texts.ts";
+import { alwaysEnglish } from "../../base/texts.ts";
 import { newSyncEvent, type SyncEvent } from "../../events/sync-event.ts";
 import { createLedger } from "../../ledger/ledger.ts";
 import { noLife } from "../../neighbours/life-record.ts";
@@ -9,8 +9,7 @@ import { zeroStatus } from "../../neighbours/status.ts";
 import { createProjections } from "../../projections/projections.ts";
 import { addEvent } from "../../testing/add-event.ts";
 import { createVirtualClock } from "../../testing/virtual-clock.ts";
-import { cloutOrder } from "../own-clout/own-clout-view.ts";
-import { cloutLadder, type ScoresByGuide } from "./clout-ladder.ts";
+import { cloutLadder, cloutOrder, type GuideOpinions } from "./clout-ladder.ts";
 
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
 const minute = 60_000_000_000n;
@@ -28,7 +27,7 @@ const online = (name: string): Neighbour => ({
 function ladderAfter(
   eventsAt: (nowNs: bigint) => readonly SyncEvent[],
   names: readonly string[],
-  { answers = new Map(), sociability = 50 }: { answers?: ScoresByGuide; sociability?: number } = {},
+  { answers = new Map(), sociability = 50 }: { answers?: GuideOpinions; sociability?: number } = {},
 ) {
   const clock = createVirtualClock();
   const ledger = createLedger({ capacity: 1000 });
@@ -36,20 +35,16 @@ function ladderAfter(
   for (const event of eventsAt(clock.nowNs())) addEvent(ledger, event);
   const neighbours = () => names.map(online);
   const scores = projections.clout.scores(secondsOf(clock.nowNs()));
-  return cloutLadder(
-    {
-      myName: "ann",
-      clock,
-      ledger,
-      projections,
-      neighbours,
-      cloutOrder: () =>
-        cloutOrder({ name: "ann", points: scores.get("ann") ?? 0 }, neighbours(), scores),
-      giver: { personality: { ...giver.personality, sociability } },
-    },
-    english,
-    answers,
-  );
+  const order = cloutOrder({ name: "ann", points: scores.get("ann") ?? 0 }, neighbours(), scores);
+  return cloutLadder(order, answers, {
+    me: { name: "ann" },
+    personality: { ...giver.personality, sociability },
+    texts: alwaysEnglish,
+    clock,
+    ledger,
+    projections,
+    neighbours,
+  });
 }
 
 const postcard = (tsNs: bigint, target: string, how: string) =>
@@ -87,7 +82,7 @@ test("neighbours judge my nara", () => {
 });
 
 test("the answer of a guide replaces the guess of its opinion", () => {
-  const answers = new Map([["bob", new Map([["ann", -2]])]]);
+  const answers = new Map([["bob", -2]]);
   const ladder = ladderAfter((nowNs) => [postcard(nowNs, "ann", "complete")], ["bob", "dave"], {
     answers,
   });
@@ -98,7 +93,7 @@ test("the answer of a guide replaces the guess of its opinion", () => {
 });
 
 test("a reserved nara does not guess what its neighbours think", () => {
-  const answers = new Map([["bob", new Map([["ann", 3]])]]);
+  const answers = new Map([["bob", 3]]);
   const ladderWith = (names: readonly string[]) =>
     ladderAfter(() => [], names, { answers, sociability: 29 });
   expect(ladderWith(["bob", "dave"])).toMatchObject({
