@@ -53,16 +53,7 @@ test("text has the contrast of WCAG AA for every aura, in light and dark mode", 
 });
 
 test("no ground is brown or olive in dark mode", () => {
-  const grounds = [
-    "surface",
-    "card",
-    "sky-top",
-    "sky-low",
-    "hill-far",
-    "hill-mid",
-    "lamp",
-    "lit",
-  ] as const;
+  const grounds = ["surface", "card", "sky-top", "sky-low", "hill-far", "hill-mid", "lit"] as const;
   fc.assert(
     fc.property(hex, hex, (primary, secondary) => {
       const { dark } = tokensFromAura({ primary, secondary });

@@ -25,7 +25,6 @@ export const tokenNames = [
   "hill-near",
   "wall",
   "roof",
-  "lamp",
   "lit",
   "unlit",
 ] as const;
@@ -89,7 +88,6 @@ const lightTokens = (primary: Oklch, secondary: Oklch): Tokens => {
     "hill-near": hillNear,
     wall: oklchToHex({ l: 0.975, c: 0.018, h: 80 }),
     roof: oklchToHex({ l: 0.66, c: clamp(secondary.c, 0.05, 0.12), h: secondary.h }),
-    lamp: oklchToHex({ l: 0.985, c: 0.028, h: 98 }),
     lit,
     unlit,
   };
@@ -138,7 +136,6 @@ const darkTokens = (primary: Oklch, secondary: Oklch): Tokens => {
     "hill-near": surface,
     wall: oklchToHex({ l: 0.42, c: 0.03 * tint, h: hue }),
     roof: oklchToHex({ l: 0.47, c: 0.075 * second, h: secondHue }),
-    lamp: oklchToHex({ l: 0.44, c: 0.085, h: hue }),
     lit,
     unlit,
   };

@@ -69,7 +69,7 @@ test("nothing that a stranger says gets into the markup", () => {
 /** Everything that can be behind a creature. */
 const grounds: readonly TokenName[] = [
   ...(["sky-top", "sky-low", "hill-far", "hill-mid", "hill-near"] as const),
-  ...(["lamp", "lit", "unlit", "card", "surface"] as const),
+  ...(["lit", "unlit", "card", "surface"] as const),
 ];
 
 /** The aura changes a little with the uptime. */

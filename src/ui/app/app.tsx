@@ -19,8 +19,8 @@ import {
   useTexts,
 } from "../base/page-context.ts";
 import { createSessionValues } from "../base/page-values.ts";
+import { createTakeOver } from "../base/page-visibility.ts";
 import { InTurn, Part } from "../components/part.tsx";
-import { createTakeOver } from "../features/devices/take-over.ts";
 import { AfterNaraChoice } from "../features/handover/handover-hooks.tsx";
 import { guardNote } from "../features/notebook/note-status.ts";
 import { Views, WithLaterViews } from "./views.tsx";

@@ -1,6 +1,6 @@
 /** The screens that are shown instead of the page while no nara runs in it. */
 
-import { type JSX, Match, onCleanup, Show, Switch } from "solid-js";
+import { Match, onCleanup, type ParentProps, Show, Switch } from "solid-js";
 import { shortName } from "../../shared/short-name.ts";
 import type { HostState } from "../../worker/protocol.ts";
 import { isIosApp } from "../base/installer.ts";
@@ -8,6 +8,7 @@ import { homeHref, isKeepAddress, isSignInAddress } from "../base/navigation.tsx
 import { usePage, useTexts } from "../base/page-context.ts";
 import { Answer, createAnswer } from "../components/answer.tsx";
 import { Fold } from "../components/controls.tsx";
+import { CardScreen } from "../components/layout.tsx";
 import { UnsavedText } from "../features/notebook/data-loss-warnings.tsx";
 import { fetchReplacedNaras } from "../features/settings/backups.ts";
 import { ImportSoul, ReplacedNaras } from "../features/settings/replace-nara.tsx";
@@ -41,48 +42,40 @@ const NoNara = (props: Pick<Extract<HostState, { status: "no-nara" }>, "reason">
   // The address stays until there is a nara, so that a reload does not create one.
   onCleanup(() => isSignInAddress() && history.replaceState({ sheets: 0 }, "", homeHref));
   return (
-    <main class="waking">
-      <h1>{isKeepAddress() ? kept.title : "nara"}</h1>
-      <div class="leaf">
-        <p role="status">{texts.reasons[history.state?.isErased ? "erased" : props.reason]}</p>
-        <NewNara>{texts.startAnew}</NewNara>
-        <Show when={!isKeepAddress()}>
-          <h2>{signIn.title}</h2>
-        </Show>
-        <SignIn isOnSameDevice={isIosApp(window)} />
-      </div>
-    </main>
+    <CardScreen title={isKeepAddress() ? kept.title : "nara"}>
+      <p role="status">{texts.reasons[history.state?.isErased ? "erased" : props.reason]}</p>
+      <NewNara>{texts.startAnew}</NewNara>
+      <Show when={!isKeepAddress()}>
+        <h2>{signIn.title}</h2>
+      </Show>
+      <SignIn isOnSameDevice={isIosApp(window)} />
+    </CardScreen>
   );
 };
 
 /** Shown instead of the nara while it runs on another device. */
 const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff: boolean }) => {
-  const { client } = usePage();
   const { otherDevice: texts, signOut } = useTexts("devices");
   const answer = createAnswer();
   return (
-    <main class="waking">
-      <h1>{texts.title}</h1>
-      <div class="leaf">
-        <p>{texts.explanation(shortName(props.name))}</p>
-        <Show when={props.isSyncOff}>
-          <p class="notice">{texts.syncOff}</p>
-        </Show>
-        <button
-          type="button"
-          class="primary"
-          disabled={answer.busy()}
-          onClick={() => void answer.waitFor(client.ask("useHere", []))}
-        >
-          {texts.useHere}
-        </button>
-        <Answer answer={answer} />
-        <Fold title={signOut.title}>
-          <SignOut />
-        </Fold>
-      </div>
-      <UnsavedText />
-    </main>
+    <CardScreen title={texts.title} footer={<UnsavedText />}>
+      <p>{texts.explanation(shortName(props.name))}</p>
+      <Show when={props.isSyncOff}>
+        <p class="notice">{texts.syncOff}</p>
+      </Show>
+      <button
+        type="button"
+        class="primary"
+        disabled={answer.busy()}
+        onClick={() => void answer.ask("useHere", [])}
+      >
+        {texts.useHere}
+      </button>
+      <Answer answer={answer} />
+      <Fold title={signOut.title}>
+        <SignOut />
+      </Fold>
+    </CardScreen>
   );
 };
 
@@ -93,25 +86,22 @@ const Erased = (props: { readonly name: string }) => {
   const answer = createAnswer();
   const replaced = fetchReplacedNaras(client);
   return (
-    <main class="waking">
-      <h1>{texts.title(shortName(props.name))}</h1>
-      <div class="leaf">
-        <p role="status">{texts.explanation}</p>
-        <ReplacedNaras />
-        {/* Signing out would delete the replaced naras too. Bringing one back removes only the erased one. */}
-        <Show when={replaced()?.length === 0}>
-          <button
-            type="button"
-            class="danger"
-            disabled={answer.busy()}
-            onClick={() => void answer.waitFor(client.ask("signOut", []))}
-          >
-            {texts.remove}
-          </button>
-        </Show>
-        <Answer answer={answer} />
-      </div>
-    </main>
+    <CardScreen title={texts.title(shortName(props.name))}>
+      <p role="status">{texts.explanation}</p>
+      <ReplacedNaras />
+      {/* Signing out would delete the replaced naras too. Bringing one back removes only the erased one. */}
+      <Show when={replaced()?.length === 0}>
+        <button
+          type="button"
+          class="danger"
+          disabled={answer.busy()}
+          onClick={() => void answer.ask("signOut", [])}
+        >
+          {texts.remove}
+        </button>
+      </Show>
+      <Answer answer={answer} />
+    </CardScreen>
   );
 };
 
@@ -130,35 +120,32 @@ const Elsewhere = (props: { readonly name: string }) => {
 const SoulUnreadable = (props: { readonly stored: string; readonly why: string }) => {
   const texts = useTexts("unreadable");
   return (
-    <main class="waking">
-      <h1>{texts.title}</h1>
-      <div class="leaf">
-        <p>
-          {props.why} {texts.nothingChanges}
-        </p>
-        <Show when={props.stored !== ""}>
-          <label for="stored-soul">{texts.stored}</label>
-          <textarea translate="no" id="stored-soul" readonly rows="3" value={props.stored} />
-        </Show>
-        <h2>{texts.importTitle}</h2>
-        <ImportSoul presentName="" />
-        <Fold title={texts.createTitle}>
-          <p>{texts.warning}</p>
-          <NewNara class="danger">{texts.confirm}</NewNara>
-        </Fold>
-      </div>
-    </main>
+    <CardScreen title={texts.title}>
+      <p>
+        {props.why} {texts.nothingChanges}
+      </p>
+      <Show when={props.stored !== ""}>
+        <label for="stored-soul">{texts.stored}</label>
+        <textarea translate="no" id="stored-soul" readonly rows="3" value={props.stored} />
+      </Show>
+      <h2>{texts.importTitle}</h2>
+      <ImportSoul presentName="" />
+      <Fold title={texts.createTitle}>
+        <p>{texts.warning}</p>
+        <NewNara class="danger">{texts.confirm}</NewNara>
+      </Fold>
+    </CardScreen>
   );
 };
 
 /** Lets a person who has no nara on this device begin with a new one. */
-const NewNara = (props: { readonly class?: string; readonly children: JSX.Element }) => {
-  const { client, flags } = usePage();
+const NewNara = (props: ParentProps<{ readonly class?: string }>) => {
+  const { flags } = usePage();
   const answer = createAnswer();
   const startAnew = async (): Promise<void> => {
     // The home page shows its birth.
     flags.set("birth-shown", false);
-    await answer.waitFor(client.ask("startAnew", []));
+    await answer.ask("startAnew", []);
   };
   return (
     <div class="buttons">

@@ -12,7 +12,8 @@ import type {
   TimelineEntry,
 } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
-import { compareHands, handIcons, hands } from "../../worker/protocol.ts";
+import { compareHands, hands } from "../../worker/protocol.ts";
+import { gameWith, handOf } from "./action-results.ts";
 import { isBlockedName } from "./friend-names.ts";
 
 export type Activity = ActivityBase & ActivityDetails;
@@ -151,9 +152,9 @@ function fromEntry(entry: TimelineEntry, myName: string): Activity | undefined {
 
 /** The entry has my hand and the outcome, from which the other hand follows. */
 function gameOf({ about: name, icon, action }: TimelineEntry): GameResult {
-  const mine = hands.find((hand) => handIcons[hand] === icon) ?? "rock";
+  const mine = handOf(icon) ?? "rock";
   const theirs = hands.find((hand) => compareHands(mine, hand) === action);
-  return { name, mine, theirs, outcome: theirs ? compareHands(mine, theirs) : "forfeited" };
+  return gameWith(name, mine, theirs);
 }
 
 function fromSocialEntry(entry: TimelineEntry): Activity | undefined {

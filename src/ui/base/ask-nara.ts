@@ -4,13 +4,6 @@ import { createStore, reconcile } from "solid-js/store";
 import type { CommandInputs, CommandName, CommandResults } from "../../worker/protocol.ts";
 import { usePage } from "./page-context.ts";
 
-export interface Asked<Result> {
-  /** Undefined until the first answer. A later answer changes only what differs. */
-  readonly value: () => Result | undefined;
-  /** Why there is no answer, in a sentence. */
-  readonly trouble: () => string | undefined;
-}
-
 interface AskOptions {
   /** The question is asked again when this value changes. */
   readonly again?: () => unknown;
@@ -25,7 +18,7 @@ export const askNara = <Name extends CommandName>(
   name: Name,
   input: () => CommandInputs[Name],
   { again, everyMs = Number.POSITIVE_INFINITY, key = "id" }: AskOptions = {},
-): Asked<CommandResults[Name]> => {
+) => {
   const { client, now } = usePage();
   const [answer, setAnswer] = createStore<{ value?: CommandResults[Name] }>({});
   const [trouble, setTrouble] = createSignal<string>();
@@ -42,5 +35,10 @@ export const askNara = <Name extends CommandName>(
     if (result.ok) setAnswer(reconcile({ value: result.value }, { key }));
   };
   createEffect(on(question, () => void ask()));
-  return { value: () => answer.value, trouble };
+  return {
+    /** Undefined until the first answer. A later answer changes only what differs. */
+    value: () => answer.value,
+    /** Why there is no answer, in a sentence. */
+    trouble,
+  };
 };

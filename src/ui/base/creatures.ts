@@ -15,24 +15,8 @@ export interface Spot {
   readonly y: number;
 }
 
-export interface CreatureHandle {
-  /** @param mood lasts until the next call */
-  show(looks: CreatureLooks, mood: Mood): void;
-  /** Shows another mood for a while. Undefined ends it early. */
-  feel(mood: Mood | undefined, lastsMs?: number): void;
-  /** Turns its eyes there, until the next call or the next move of the pointer. Undefined is straight ahead. */
-  lookAt(spot: Spot | undefined): void;
-  /** It wobbles, and shows how it likes that. A sleeper stirs. */
-  pat(): void;
-}
-
-export interface Creatures {
-  /** Draws a creature into an empty element with the class `creature` (creature.css). */
-  add(element: HTMLElement): CreatureHandle;
-  remove(element: HTMLElement): void;
-  /** The creature that is this element, or the first one inside it. */
-  in(element: Element): CreatureHandle | undefined;
-}
+export type Creatures = ReturnType<typeof createCreatures>;
+type LivingCreature = ReturnType<typeof createCreature>;
 
 interface Ways {
   /** How far its eyes turn, in units of the drawing. */
@@ -100,7 +84,7 @@ const breath = ["1", "0.985 1.035", "1"].map((scale) => ({ scale, easing: "ease-
 export function createCreatures(
   page: Window & typeof globalThis,
   onBeat: (beat: number) => void = () => {},
-): Creatures {
+) {
   const all = new WeakMap<Element, LivingCreature>();
   const visible = new Map<Element, LivingCreature>();
   const stillness = page.matchMedia("(prefers-reduced-motion: reduce)");
@@ -145,28 +129,22 @@ export function createCreatures(
   page.addEventListener("pointerdown", watchPointer, { passive: true });
 
   return {
-    add(element) {
+    /** Draws a creature into an empty element with the class `creature` (creature.css). */
+    add(element: HTMLElement) {
       count += 1;
       const creature = createCreature(page, element, count, () => stillness.matches);
       all.set(element, creature);
       visibility.observe(element);
       return creature;
     },
-    remove(element) {
+    remove(element: HTMLElement) {
       visibility.unobserve(element);
       visible.delete(element);
       all.delete(element);
     },
-    in: (element) => all.get(element.querySelector(".creature") ?? element),
+    /** The creature that is this element, or the first one inside it. */
+    in: (element: Element) => all.get(element.querySelector(".creature") ?? element),
   };
-}
-
-interface LivingCreature extends CreatureHandle {
-  glance(): void;
-  /** Each creature skips one round in three, so that they do not all blink together. */
-  wantsToBlink(round: number): boolean;
-  setEyesShut(areShut: boolean): void;
-  watch(pointer: Spot, box: DOMRect): void;
 }
 
 /** @param number unique in the page */
@@ -175,7 +153,7 @@ function createCreature(
   element: HTMLElement,
   number: number,
   isStill: () => boolean,
-): LivingCreature {
+) {
   const [ground, body] = [addLayer(element, "ground"), addLayer(element, "body")];
   let shown: { readonly looks: CreatureLooks; readonly mood: Mood } | undefined;
   let passingMood: Mood | undefined;
@@ -218,7 +196,7 @@ function createCreature(
     return clamp(right / reach, -1, 1);
   };
 
-  const feel: CreatureHandle["feel"] = (mood, lastsMs) => {
+  const feel = (mood: Mood | undefined, lastsMs?: number): void => {
     page.clearTimeout(moodTimer);
     passingMood = mood;
     if (lastsMs !== undefined) moodTimer = page.setTimeout(() => feel(undefined), lastsMs);
@@ -226,23 +204,28 @@ function createCreature(
   };
 
   return {
-    show(looks, mood) {
+    /** @param mood lasts until the next call */
+    show(looks: CreatureLooks, mood: Mood) {
       shown = { looks, mood };
       ways = waysOf[temperOf(looks.personality)];
       draw();
     },
+    /** Shows another mood for a while. Undefined ends it early. */
     feel,
-    lookAt(spot) {
+    /** Turns its eyes there, until the next call or the next move of the pointer. Undefined is straight ahead. */
+    lookAt(spot: Spot | undefined) {
       attentiveUntilMs = spot === undefined ? 0 : Number.POSITIVE_INFINITY;
       if (spot === undefined) turnEyes(0, 0);
       else turnEyesTo(spot, element.getBoundingClientRect());
     },
+    /** It wobbles, and shows how it likes that. A sleeper stirs. */
     pat() {
       feel(shown?.mood === "asleep" ? "stirring" : ways.whenPatted, pattedMs);
       if (!isStill()) body.animate(wobble, { duration: 650, easing: "ease-out" });
     },
-    wantsToBlink: (round) => (round + number) % 3 !== 0,
-    setEyesShut: (areShut) => setOn(".eye", areShut ? "scale(1.1 0.14)" : ""),
+    /** Each creature skips one round in three, so that they do not all blink together. */
+    wantsToBlink: (round: number) => (round + number) % 3 !== 0,
+    setEyesShut: (areShut: boolean) => setOn(".eye", areShut ? "scale(1.1 0.14)" : ""),
     glance() {
       beats += 1;
       if (Date.now() < attentiveUntilMs) return;
@@ -250,7 +233,7 @@ function createCreature(
       turnEyes(x, y);
       body.style.rotate = "";
     },
-    watch(pointer, box) {
+    watch(pointer: Spot, box: DOMRect) {
       attentiveUntilMs = Date.now() + attentionMs;
       const right = turnEyesTo(pointer, box);
       if (box.width < breathesFromPx) return;

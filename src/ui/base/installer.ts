@@ -1,5 +1,7 @@
 /** Whether and how this page can be installed as an app, in the browser that shows it. */
-import { createEffect, createSignal, onCleanup } from "solid-js";
+
+import { createEffect, createSignal } from "solid-js";
+import { listen } from "./scoped.ts";
 
 /**
  * | | |
@@ -20,15 +22,11 @@ interface InstallPrompt extends Event {
 export const createInstaller = (page: Window) => {
   const [prompt, setPrompt] = createSignal<InstallPrompt>();
   const [isInstalled, setInstalled] = createSignal(isStandalone(page));
-  const events = new AbortController();
-  onCleanup(() => events.abort());
-  const listen = (name: string, listener: (event: Event) => void): void =>
-    page.addEventListener(name, listener, { signal: events.signal });
-  listen("beforeinstallprompt", (event) => {
+  listen(page, "beforeinstallprompt", (event: InstallPrompt) => {
     event.preventDefault();
-    setPrompt(event as InstallPrompt);
+    setPrompt(event);
   });
-  listen("appinstalled", () => setInstalled(true));
+  listen(page, "appinstalled", () => setInstalled(true));
   createEffect(() => {
     if (!isInstalled()) return;
     page.navigator.storage?.persist?.().catch(() => {

@@ -22,23 +22,7 @@ import { generatedName, numberedName, shortName } from "../../shared/short-name.
  */
 export type NaraKind = "me" | "person" | "resident" | "unknown";
 
-export interface NaraNames {
-  /** The nickname, or else `plainName`. "Ben (noisy-bear-189)" if "Ben" is ambiguous. */
-  shownName(name: string): string;
-  /** Ignores the nickname: "Salty Donut", or "Salty Donut 996" if that is ambiguous. */
-  plainName(name: string): string;
-  /** "" for none. Never show it without the real name beside it. */
-  nicknameOf(name: string): string;
-  kindOf(name: string): NaraKind;
-  /** Whether it is the nara of another person. */
-  isPerson(name: string): boolean;
-  /** Whether it is my nara or a neighbour. */
-  isKnown(name: string): boolean;
-  /** Splits a sentence so that every second part is a name or a nickname. */
-  splitAtNames(text: string): string[];
-  /** Sorts people before all others, and keeps the order within both groups. */
-  peopleFirst<Item extends string | { readonly name: string }>(items: readonly Item[]): Item[];
-}
+export type NaraNames = ReturnType<typeof createNames>;
 
 interface Named {
   readonly name: string;
@@ -75,7 +59,7 @@ export const createNames = (
     host(): { readonly status: string };
   },
   remembered: readonly Omit<Named, "kind">[],
-): NaraNames => {
+) => {
   const naras = createMemo<readonly Named[]>(
     (before) => {
       if (client.host().status !== "running") return before;
@@ -125,14 +109,22 @@ export const createNames = (
     byName().get(name)?.plain ??
     (usedWords().has(simplified(shortName(name))) ? numberedName(name) : shortName(name));
   return {
-    shownName: (name) => byName().get(name)?.shown ?? plainName(name),
+    /** The nickname, or else `plainName`. "Ben (noisy-bear-189)" if "Ben" is ambiguous. */
+    shownName: (name: string) => byName().get(name)?.shown ?? plainName(name),
+    /** Ignores the nickname: "Salty Donut", or "Salty Donut 996" if that is ambiguous. */
     plainName,
-    nicknameOf: (name) => byName().get(name)?.nickname ?? "",
+    /** "" for none. Never show it without the real name beside it. */
+    nicknameOf: (name: string) => byName().get(name)?.nickname ?? "",
     kindOf,
-    isPerson: (name) => kindOf(name) === "person",
-    isKnown: (name) => byName().has(name),
-    splitAtNames: (text) => text.split(anyName()),
-    peopleFirst: (items) => items.toSorted((one, other) => rank(one) - rank(other)),
+    /** Whether it is the nara of another person. */
+    isPerson: (name: string) => kindOf(name) === "person",
+    /** Whether it is my nara or a neighbour. */
+    isKnown: (name: string) => byName().has(name),
+    /** Splits a sentence so that every second part is a name or a nickname. */
+    splitAtNames: (text: string) => text.split(anyName()),
+    /** Sorts people before all others, and keeps the order within both groups. */
+    peopleFirst: <Item extends string | { readonly name: string }>(items: readonly Item[]) =>
+      items.toSorted((one, other) => rank(one) - rank(other)),
   };
 };
 

@@ -2,7 +2,6 @@
  * The page's end of the page protocol: keeps the host's state in a Solid store and sends commands.
  * When a message is missing, it says hello again and gets a new snapshot.
  */
-
 import { batch, createComputed, createSignal, untrack } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import type { Catalogue } from "../../locales/catalogue.ts";
@@ -40,43 +39,18 @@ export interface NaraConnection {
 /** A carried postcard as its sender wrote it. */
 export type WrittenPostcard = Pick<CarriedPostcard, "from" | "message">;
 
-export interface NaraClient {
-  /** The state of the host, without the view. */
-  readonly host: () =>
-    | Exclude<HostState, { status: "running" }>
-    | Omit<Extract<HostState, { status: "running" }>, "view" | "settings" | "storage">;
-  /** Why the nara does not answer, in a sentence; undefined while it answers. */
-  readonly trouble: () => string | undefined;
-  /**
-   * A Solid store: components read fields, and only what changed is rendered again. Throws before
-   * `host().status` was "running" for the first time; so does `settings`.
-   */
-  readonly view: PageView;
-  /** What the person chose. The view shows what is in effect. */
-  readonly settings: () => Settings;
-  /** The time of the nara minus that of the device. */
-  readonly clockOffsetMs: () => number;
-  /** The time of the nara, Unix milliseconds. Use it instead of `Date.now()`: the device may be wrong. */
-  readonly nowMs: () => number;
-  /** Unless it is "working", the nara and all changes are only in memory. */
-  readonly storage: () => StorageState;
-  /** See `HostState`. */
-  readonly isRestored: () => boolean;
-  /** From now on, the view shows carried postcards with these messages. `translate` is tracked. */
-  translatePostcards(translate: (card: WrittenPostcard) => string): void;
-  /** Resolves with the host's answer. A refusal is a sentence for a person. Never rejects. */
-  ask<Name extends CommandName>(
-    name: Name,
-    input: CommandInputs[Name],
-  ): Promise<Outcome<CommandResults[Name]>>;
-}
+export type NaraClient = ReturnType<typeof createNaraClient>;
+
+type HostStatus =
+  | Exclude<HostState, { status: "running" }>
+  | Omit<Extract<HostState, { status: "running" }>, "view" | "settings" | "storage">;
 
 export const createNaraClient = (
   connection: NaraConnection,
   texts: Catalogue["client"],
   withKnownLooks: WithKnownLooks = (neighbours) => neighbours,
-): NaraClient => {
-  const [host, setHost] = createSignal<ReturnType<NaraClient["host"]>>({ status: "starting" });
+) => {
+  const [host, setHost] = createSignal<HostStatus>({ status: "starting" });
   const [view, setView] = createStore<Partial<NaraView>>({});
   const [settings, setSettings] = createSignal<Settings>();
   const [clockOffsetMs, setClockOffsetMs] = createSignal(0);
@@ -171,27 +145,40 @@ export const createNaraClient = (
   connection.hello();
 
   return {
+    /** The state of the host, without the view. */
     host,
+    /** Why the nara does not answer, in a sentence; undefined while it answers. */
     trouble,
+    /** The time of the nara minus that of the device. */
     clockOffsetMs,
+    /** The time of the nara, Unix milliseconds. Use it instead of `Date.now()`: the device may be wrong. */
     nowMs: () => Date.now() + untrack(clockOffsetMs),
+    /** Unless it is "working", the nara and all changes are only in memory. */
     storage,
+    /** See `HostState`. */
     isRestored: () => copy.host.status === "running" && copy.host.isRestored === true,
+    /**
+     * A Solid store: components read fields, and only what changed is rendered again. Throws before
+     * `host().status` was "running" for the first time; so does `settings`.
+     */
     get view() {
       if (untrack(settings) === undefined) throw notRunningYet();
       return view as PageView;
     },
+    /** What the person chose. The view shows what is in effect. */
     settings: () => {
       const chosen = settings();
       if (chosen === undefined) throw notRunningYet();
       return chosen;
     },
-    // A computation runs before effects, so these never see the original message.
-    translatePostcards: (translate) =>
+    /** From now on, the view shows carried postcards with these messages. `translate` is tracked. */
+    translatePostcards: (translate: (card: WrittenPostcard) => string) =>
+      // A computation runs before effects, so these never see the original message.
       createComputed(() => {
         for (const [index, card] of writtenCards().entries())
           writeView("postcards", "carriedCards", index, "message", translate(card));
       }),
+    /** Resolves with the host's answer. A refusal is a sentence for a person. Never rejects. */
     ask<Name extends CommandName>(name: Name, input: CommandInputs[Name]) {
       lastId += 1;
       const id = lastId;

@@ -2,8 +2,9 @@
  * Links between views, and how a sheet is closed. A sheet is a view that lies over a page, as a
  * dialog. The history counts the sheets above a page, so that closing one goes back to the page.
  */
+
 import { useHref, useLocation, useNavigate } from "@solidjs/router";
-import type { Accessor, JSX } from "solid-js";
+import type { Accessor, JSX, ParentProps } from "solid-js";
 import { addressOf, isPage, type View, type ViewName, viewAt } from "../../shared/addresses.ts";
 import { useTexts } from "./page-context.ts";
 
@@ -38,7 +39,7 @@ export const isSignInAddress = (): boolean =>
 export const hasSecretInAddress = (): boolean =>
   !isBehindHash && isSignInAddress() && location.hash !== "";
 
-interface LinkProps {
+interface LinkProps extends ParentProps {
   readonly view: ViewName;
   /** What the view is about: a name, an id or a tab. */
   readonly subject?: string | undefined;
@@ -49,7 +50,6 @@ interface LinkProps {
   readonly label?: string;
   /** It leads to the present page. */
   readonly isCurrent?: boolean;
-  readonly children: JSX.Element;
 }
 
 export const Link = (props: LinkProps) => {
@@ -75,6 +75,13 @@ export const Link = (props: LinkProps) => {
     </a>
   );
 };
+
+/** A button inside a sentence, which looks like a link. */
+export const LinkButton = (props: ParentProps<{ readonly onClick: () => unknown }>) => (
+  <button type="button" class="link" onClick={() => props.onClick()}>
+    {props.children}
+  </button>
+);
 
 export type HoodTab = "nara" | "events" | "table" | "map" | "connection" | "memory";
 
@@ -109,30 +116,23 @@ export const useView = (): Accessor<View> => {
   return () => viewAt(location.pathname.slice(basePath.length)) ?? { name: "home", subject: "" };
 };
 
-export interface Views {
-  open(view: ViewName, subject?: string, search?: string): void;
-  /** Shows another tab of the present sheet. */
-  replace(view: ViewName, subject?: string, search?: string): void;
-  /** Closes all sheets. */
-  closeSheets(): void;
-  isSheetOpen(): boolean;
-}
-
-export const useViews = (): Views => {
+export const useViews = () => {
   const navigate = useNavigate();
   const view = useView();
   return {
-    open: (view, subject, search = "") =>
+    open: (view: ViewName, subject?: string, search = "") =>
       navigate(addressOf(view, subject) + search, {
         scroll: isPage(view),
         state: { sheets: isPage(view) ? 0 : sheetsOpen() + 1 },
       }),
-    replace: (view, subject, search = "") =>
+    /** Shows another tab of the present sheet. */
+    replace: (view: ViewName, subject?: string, search = "") =>
       navigate(addressOf(view, subject) + search, {
         replace: true,
         scroll: false,
         state: { sheets: sheetsOpen() },
       }),
+    /** Closes all sheets. */
     closeSheets: () => window.history.go(-sheetsOpen()),
     isSheetOpen: () => !isPage(view().name),
   };
@@ -140,9 +140,7 @@ export const useViews = (): Views => {
 
 /** Adds the home page to the history, below a sheet with which the app was opened. */
 export const putPageBelowSheet = (): void => {
-  const { history, location } = window;
-  const address = isBehindHash ? location.hash.slice(1) : location.pathname.slice(basePath.length);
-  const view = viewAt(address.split(/[?#]/)[0] ?? "")?.name ?? "home";
+  const view = viewAt(currentAddress().split(/[?#]/)[0] ?? "")?.name ?? "home";
   if (isPage(view) || sheetsOpen() > 0) return;
   const sheet = location.href;
   history.replaceState({ sheets: 0 }, "", homeHref);

@@ -2,12 +2,14 @@
  * The page's side of push notifications (docs/explanation/notifications.md). They are on while the nara
  * has a subscription for this device, so all tabs agree, and another nara in this browser starts without them.
  */
-import { type Accessor, createEffect, createMemo, createSignal, on, onCleanup } from "solid-js";
+
+import { type Accessor, createEffect, createMemo, createSignal, on } from "solid-js";
 import type { Outcome } from "../../nara/base/outcome.ts";
 import type { PushDevice } from "../../nara/base/server-api.ts";
 import { viewAt } from "../../shared/addresses.ts";
 import { useViews } from "./navigation.tsx";
 import { type PageContext, usePage } from "./page-context.ts";
+import { listen } from "./scoped.ts";
 
 /** Browsers wait without end for a service worker or a push service. */
 const subscribeTimeoutMs = 20_000;
@@ -50,10 +52,7 @@ export function followNotifications(): void {
   const page = usePage();
   const { client } = page;
   const { open } = useViews();
-  const events = new AbortController();
-  const { signal } = events;
-  onCleanup(() => events.abort());
-  const hasFocus = trackFocus(signal);
+  const hasFocus = trackFocus();
 
   // The host combines the reports of all tabs. A restarted nara has forgotten the focus, and is told again.
   const isReportedFocused = createMemo(() => client.view.notifications.isFocused);
@@ -90,7 +89,7 @@ export function followNotifications(): void {
     const view = viewAt(String(data));
     if (view !== undefined) open(view.name, view.subject);
   };
-  navigator.serviceWorker.addEventListener("message", openTapped, { signal });
+  listen(navigator.serviceWorker, "message", openTapped);
 }
 
 /** Undefined if this browser has no Web Push. */
@@ -100,12 +99,12 @@ const permissionNow = (): NotificationPermission | undefined =>
     : undefined;
 
 /** A window that is visible behind another one does not have the focus. */
-function trackFocus(signal: AbortSignal): Accessor<boolean> {
+function trackFocus(): Accessor<boolean> {
   const read = (): boolean => document.visibilityState === "visible" && document.hasFocus();
   const [hasFocus, setHasFocus] = createSignal(read());
   for (const type of ["focus", "blur", "pageshow", "visibilitychange"])
-    window.addEventListener(type, () => setHasFocus(read()), { signal });
-  window.addEventListener("pagehide", () => setHasFocus(false), { signal });
+    listen(window, type, () => setHasFocus(read()));
+  listen(window, "pagehide", () => setHasFocus(false));
   return hasFocus;
 }
 

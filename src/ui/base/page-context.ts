@@ -6,60 +6,24 @@ import {
   createEffect,
   createSignal,
   onCleanup,
-  type Signal,
   useContext,
 } from "solid-js";
 import { createStore } from "solid-js/store";
 import { type Catalogue, languages, loadCatalogue } from "../../locales/catalogue.ts";
 import { firstLanguageIn } from "../../locales/language-tags.ts";
 import type { Language } from "../../locales/languages.ts";
-import { type Creatures, createCreatures, createLandscapeMotion } from "./creatures.ts";
-import { createInstaller, type Installer } from "./installer.ts";
-import {
-  createKnownLooks,
-  type LastLooks,
-  type RememberedNara,
-  readLastLooks,
-  rememberedNaras,
-} from "./known-looks.ts";
-import { createNames, type NaraNames } from "./names.ts";
-import { createNaraClient, type NaraClient, type NaraConnection } from "./nara-client.ts";
+import { createCreatures, createLandscapeMotion } from "./creatures.ts";
+import { createInstaller } from "./installer.ts";
+import { createKnownLooks, readLastLooks, rememberedNaras } from "./known-looks.ts";
+import { createNames } from "./names.ts";
+import { createNaraClient, type NaraConnection } from "./nara-client.ts";
 import { createPageValues, type PageValues } from "./page-values.ts";
 import type { Absence } from "./page-visibility.ts";
-import {
-  createRecentLines,
-  loadResidentLines,
-  type RecentLines,
-  type ResidentLines,
-} from "./spoken-lines.ts";
-import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.ts";
+import { listen } from "./scoped.ts";
+import { createRecentLines, loadResidentLines } from "./spoken-lines.ts";
+import { betweenFrames, createStartQueue } from "./start-queue.ts";
 
-export interface PageContext extends Pick<ResidentLines, "identifyPostcard"> {
-  readonly client: NaraClient;
-  readonly names: NaraNames;
-  readonly catalogue: Catalogue;
-  readonly rememberedNaras: readonly RememberedNara[];
-  readonly creatures: Creatures;
-  /** It outlives the scene, which is rebuilt on each return to Home. */
-  readonly recentLines: RecentLines;
-  readonly startQueue: StartQueue;
-  /** How my nara looked before this page was loaded. Undefined at the first visit. */
-  readonly lastLooks: LastLooks | undefined;
-  /** `client.nowMs()`, updated each second while the page is visible. */
-  readonly now: Accessor<number>;
-  /** The person wants no animations. */
-  readonly reducedMotion: boolean;
-  /** What the page remembers between visits. */
-  readonly flags: PageFlags;
-  readonly values: PageValues;
-  readonly installer: Installer;
-  /** The latest time in which this page was hidden for long. Undefined if there was none. */
-  readonly absence: Signal<Absence | undefined>;
-  /** The draft stays when the notebook closes. */
-  readonly noteDraft: Signal<NoteDraft | undefined>;
-  /** It stays while the person looks at other views. */
-  readonly postcardDraft: Signal<string>;
-}
+export type PageContext = ReturnType<typeof createPageContext>;
 
 /** Text in the notebook that is not saved yet. */
 export interface NoteDraft {
@@ -68,12 +32,7 @@ export interface NoteDraft {
   readonly basedOn: string;
 }
 
-/** Yes-or-no values that are stored in this browser. Components follow their changes. */
-export interface PageFlags {
-  has(flag: PageFlag): boolean;
-  /** @returns false if it lasts only until the page closes */
-  set(flag: PageFlag, yes: boolean): boolean;
-}
+export type PageFlags = ReturnType<typeof createPageFlags>;
 
 /** What this browser has seen already, and what the person has chosen in it. */
 export type PageFlag =
@@ -101,7 +60,7 @@ export const createPageContext = (
   host: NaraConnection,
   catalogue: Catalogue,
   installer = createInstaller(window),
-): PageContext => {
+) => {
   const values = createPageValues(window);
   const lastLooks = readLastLooks(values);
   const flags = createPageFlags(values);
@@ -122,20 +81,28 @@ export const createPageContext = (
     client,
     names,
     rememberedNaras: remembered,
-    catalogue: { ...catalogue, jokes },
+    catalogue: { ...catalogue, jokes } satisfies Catalogue,
     identifyPostcard,
     creatures: createCreatures(window, createLandscapeMotion(document)),
+    /** It outlives the scene, which is rebuilt on each return to Home. */
     recentLines: createRecentLines(client.nowMs),
     // Only the first visit may wait. Later visits show the stored colours immediately.
     startQueue: createStartQueue(betweenFrames(window, lastLooks === undefined)),
+    /** How my nara looked before this page was loaded. Undefined at the first visit. */
     lastLooks,
+    /** `client.nowMs()`, updated each second while the page is visible. */
     now: () => deviceNow() + client.clockOffsetMs(),
+    /** The person wants no animations. */
     reducedMotion: window.matchMedia("(prefers-reduced-motion: reduce)").matches,
+    /** What the page remembers between visits. */
     flags,
     values,
     installer,
-    absence: createSignal(),
-    noteDraft: createSignal(),
+    /** The latest time in which this page was hidden for long. Undefined if there was none. */
+    absence: createSignal<Absence>(),
+    /** The draft stays when the notebook closes. */
+    noteDraft: createSignal<NoteDraft>(),
+    /** It stays while the person looks at other views. */
     postcardDraft: createSignal(""),
   };
 };
@@ -160,19 +127,18 @@ const createClock = (page: Window): Accessor<number> => {
     setNow(Date.now());
   };
   tick();
-  page.document.addEventListener("visibilitychange", tick);
-  onCleanup(() => {
-    page.clearTimeout(timer);
-    page.document.removeEventListener("visibilitychange", tick);
-  });
+  listen(page.document, "visibilitychange", tick);
+  onCleanup(() => page.clearTimeout(timer));
   return now;
 };
 
-function createPageFlags(values: PageValues): PageFlags {
+/** Yes-or-no values that are stored in this browser. Components follow their changes. */
+function createPageFlags(values: PageValues) {
   const [changed, setChanged] = createStore<Partial<Record<PageFlag, boolean>>>({});
   return {
-    has: (flag) => changed[flag] ?? values.read(flag) !== undefined,
-    set(flag, yes) {
+    has: (flag: PageFlag) => changed[flag] ?? values.read(flag) !== undefined,
+    /** @returns false if it lasts only until the page closes */
+    set(flag: PageFlag, yes: boolean): boolean {
       setChanged(flag, yes);
       return values.write(flag, yes ? "yes" : undefined);
     },

@@ -1,6 +1,7 @@
 import { createRoot } from "solid-js";
-import { expect, test } from "vitest";
-import { type Absence, watchHiddenTime } from "./page-visibility.ts";
+import { expect, test, vi } from "vitest";
+import type { NaraClient } from "./nara-client.ts";
+import { type Absence, createTakeOver, watchHiddenTime } from "./page-visibility.ts";
 
 test("a person was away if the page was hidden for five minutes or more", () => {
   const page = Object.assign(new EventTarget(), {
@@ -23,4 +24,50 @@ test("a person was away if the page was hidden for five minutes or more", () => 
     page.dispatchEvent(new Event("visibilitychange"));
   }
   expect(absences).toEqual([{ leftAtMs: 299_000, returnedAtMs: 599_000 }]);
+});
+
+type Host = ReturnType<NaraClient["host"]>;
+const running: Host = { status: "running", village: "" };
+const replaced: Host = { status: "on-other-device", name: "alice", isSyncOff: false };
+
+function openPage(first: Host) {
+  let host = first;
+  const page = Object.assign(new EventTarget(), {
+    visibilityState: "visible" as DocumentVisibilityState,
+  });
+  const ask = vi.fn();
+  let nowMs = 0;
+  const check = createTakeOver({ host: () => host, ask, nowMs: () => nowMs }, page as Document);
+  check();
+  const setHost = (next: Host): void => {
+    host = next;
+    check();
+  };
+  const resumeAfterAnHour = (): void => {
+    for (const state of ["hidden", "visible"] as const) {
+      nowMs += 3_600_000;
+      page.visibilityState = state;
+      page.dispatchEvent(new Event("visibilitychange"));
+    }
+  };
+  return { ask, setHost, resumeAfterAnHour };
+}
+
+test("a page that is loaded takes over", () => {
+  expect(openPage(replaced).ask).toHaveBeenCalledWith("useHere", []);
+});
+
+test("an open page yields, and takes over when it is resumed", () => {
+  const { ask, setHost, resumeAfterAnHour } = openPage(running);
+  setHost(replaced);
+  expect(ask).not.toHaveBeenCalled();
+  resumeAfterAnHour();
+  expect(ask).toHaveBeenCalledOnce();
+});
+
+test("a phone that learns of another device only after resuming takes over once", () => {
+  const { ask, setHost, resumeAfterAnHour } = openPage(running);
+  resumeAfterAnHour();
+  for (const host of [replaced, running, replaced]) setHost(host);
+  expect(ask).toHaveBeenCalledOnce();
 });

@@ -5,17 +5,16 @@
  * resident, or the number of a plain joke, such as `joke-17`. The residents' lines are loaded when the nara
  * has met a neighbour, which is some seconds before the first resident speaks (docs/explanation/residents.md).
  */
-
 import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
 import { withTarget } from "../../nara/events/quips.ts";
 import type { CharacterId } from "../../nara/identity/looks.ts";
-import type { Accountable, CarriedPostcard } from "../../nara/view/view.ts";
+import type { Accountable } from "../../nara/view/view.ts";
 import { retryDownload } from "../../shared/retry-download.ts";
 import { jokeKeyOfIndex } from "../../worker/protocol.ts";
 import type { NaraNames } from "./names.ts";
-import type { NaraClient } from "./nara-client.ts";
+import type { NaraClient, WrittenPostcard } from "./nara-client.ts";
 
 type Lines = typeof import("../../locales/en/resident-lines.ts");
 
@@ -27,13 +26,6 @@ const loaders: Readonly<Record<Language, () => Promise<Lines>>> = {
   es: () => import("../../locales/es/resident-lines.ts"),
 };
 
-export interface ResidentLines {
-  /** The catalogue's jokes. Those of the residents appear in them reactively. */
-  readonly jokes: Catalogue["jokes"];
-  /** Identifies one of the cards that a character writes. Undefined for greetings to others, and all other text. */
-  identifyPostcard(card: Pick<CarriedPostcard, "from" | "message">): string | undefined;
-}
-
 /**
  * Also makes the view show the residents' postcards in the page's language, with shown names.
  *
@@ -44,7 +36,7 @@ export function loadResidentLines(
   { language, jokes }: Catalogue,
   { shownName }: Pick<NaraNames, "shownName">,
   knowsCharacters: boolean,
-): ResidentLines {
+) {
   const [lines, setLines] = createSignal<LinesWithOriginal>();
   const areNeeded = createMemo((wereNeeded) => {
     const host = client.host();
@@ -69,13 +61,15 @@ export function loadResidentLines(
     return character && loaded ? translatePostcard(loaded, character, message, shownName) : message;
   });
   return {
+    /** The catalogue's jokes. Those of the residents appear in them reactively. */
     jokes: {
       ...jokes,
       get about() {
         return lines()?.[1].jokes;
       },
     },
-    identifyPostcard({ from, message }) {
+    /** Identifies one of the cards that a character writes. Undefined for greetings to others, and all other text. */
+    identifyPostcard({ from, message }: WrittenPostcard): string | undefined {
       const [character, translated] = [characterOf(from), lines()?.[1]];
       const found = character && translated && findPostcard(translated, character, message);
       if (!found || (found.occasion !== "news" && found.name !== shownName(client.view.me.name)))

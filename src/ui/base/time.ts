@@ -2,7 +2,7 @@
 
 import type { PageContext } from "./page-context.ts";
 
-const dayMs = 86_400_000;
+export const dayMs = 86_400_000;
 
 export const dayOf = (atMs: number): number =>
   Math.floor((atMs - new Date(atMs).getTimezoneOffset() * 60_000) / dayMs);

@@ -1,11 +1,15 @@
 /** Shows the answer to a command beside the button that sent it. */
+
 import { createEffect, createSignal, Show } from "solid-js";
 import type { Outcome } from "../../nara/base/outcome.ts";
+import type { CommandInputs, CommandName, CommandResults } from "../../worker/protocol.ts";
+import { usePage } from "../base/page-context.ts";
 import { NamesIn } from "./nara-name.tsx";
 
 export type CommandAnswer = ReturnType<typeof createAnswer>;
 
 export const createAnswer = () => {
+  const { client } = usePage();
   const [busy, setBusy] = createSignal(false);
   const [text, setText] = createSignal("");
   const [refused, setRefused] = createSignal(false);
@@ -23,26 +27,39 @@ export const createAnswer = () => {
     setRefused(false);
     setText(shown);
   };
+  /**
+   * Sends the command of a button, and shows what `textOf` says about the result. Does nothing while the
+   * answer to an earlier command is missing: the button is not disabled meanwhile, because a disabled
+   * button loses the focus.
+   *
+   * @returns undefined without a result
+   */
+  async function send<Result>(
+    ask: () => Promise<Outcome<Result>>,
+    textOf: (result: Result) => string,
+  ) {
+    if (busy()) return undefined;
+    const result = await waitFor(ask());
+    if (!result.ok) return undefined;
+    show(textOf(result.value));
+    return result.value;
+  }
   return {
     busy,
     text,
     refused,
     /** Is busy and shows `busyText` until the answer arrives. Shows the answer if it is a refusal. */
     waitFor,
-    /**
-     * Sends the command of a button, and shows what `textOf` says about the result. Does nothing while the
-     * answer to an earlier command is missing: the button is not disabled meanwhile, because a disabled
-     * button loses the focus.
-     *
-     * @returns undefined without a result
-     */
-    async send<Result>(ask: () => Promise<Outcome<Result>>, textOf: (result: Result) => string) {
-      if (busy()) return undefined;
-      const result = await waitFor(ask());
-      if (!result.ok) return undefined;
-      show(textOf(result.value));
-      return result.value;
-    },
+    /** Sends a command to the nara, and waits for its answer as `waitFor` does. */
+    ask: <Name extends CommandName>(name: Name, input: CommandInputs[Name], busyText?: string) =>
+      waitFor(client.ask(name, input), busyText),
+    send,
+    /** Like `send`, for a command of the nara. */
+    sendCommand: <Name extends CommandName>(
+      name: Name,
+      input: CommandInputs[Name],
+      textOf: (result: CommandResults[Name]) => string,
+    ) => send(() => client.ask(name, input), textOf),
     show,
   };
 };
@@ -61,3 +78,10 @@ export const Answer = (props: { readonly answer: CommandAnswer; readonly about?:
     </p>
   );
 };
+
+/** An {@link Answer} that takes no room unless the command was refused. */
+export const Refusal = (props: { readonly answer: CommandAnswer }) => (
+  <Show when={props.answer.refused()}>
+    <Answer answer={props.answer} />
+  </Show>
+);

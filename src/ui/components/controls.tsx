@@ -1,22 +1,30 @@
 /** Form controls. Switches and lists apply at once, and then show what is really in effect. */
-import { createSignal, createUniqueId, For, type JSX, onCleanup, Show } from "solid-js";
+
+import {
+  createSignal,
+  createUniqueId,
+  For,
+  type JSX,
+  onCleanup,
+  onMount,
+  type ParentProps,
+  Show,
+} from "solid-js";
 import type { Manners } from "../../nara/identity/manners.ts";
 import { clamp } from "../../shared/clamp.ts";
 import type { SettingChange } from "../../worker/protocol.ts";
-import { usePage } from "../base/page-context.ts";
+import { useTexts } from "../base/page-context.ts";
 import { createAnswer } from "./answer.tsx";
 import { guardClicks } from "./click-guard.ts";
 
 /** Both functions resolve with false after an error, which `answer` shows. */
 export function createSettingChanges() {
-  const { client } = usePage();
   const answer = createAnswer();
   return {
     answer,
-    change: async (change: SettingChange) =>
-      (await answer.waitFor(client.ask("changeSetting", [change]))).ok,
+    change: async (change: SettingChange) => (await answer.ask("changeSetting", [change])).ok,
     setPreferences: async (changes: Partial<Manners>) =>
-      (await answer.waitFor(client.ask("setPreferences", [changes]))).ok,
+      (await answer.ask("setPreferences", [changes])).ok,
   };
 }
 
@@ -113,7 +121,7 @@ export const TextField = (props: TextFieldProps) => {
 };
 
 /** A row that opens. Its content exists only while it is open, so it may begin work when it appears. */
-export const Fold = (props: { readonly title: JSX.Element; readonly children: JSX.Element }) => {
+export const Fold = (props: ParentProps<{ readonly title: JSX.Element }>) => {
   const [isOpen, setOpen] = createSignal(false);
   return (
     <details class="fold" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
@@ -156,10 +164,9 @@ export const Segments = <Value extends string>(props: SegmentsProps<Value>) => (
   </fieldset>
 );
 
-interface GuardedButtonProps {
+interface GuardedButtonProps extends ParentProps {
   readonly isBusy: boolean;
   readonly onClick: () => void;
-  readonly children: JSX.Element;
 }
 
 /** A button that accepts something important, and that no other website can make a person click. */
@@ -191,4 +198,29 @@ export const Bar = (props: { readonly percent: number }) => (
       <rect width={`${clamp(props.percent, 2, 100)}%`} />
     </svg>
   </span>
+);
+
+interface ConfirmationProps {
+  readonly warning: string;
+  /** The label of the button that confirms. */
+  readonly action: string;
+  /** How it is aligned when it scrolls into view. */
+  readonly block: ScrollLogicalPosition;
+  readonly onConfirm: () => unknown;
+  readonly onCancel: () => void;
+}
+
+/** Asks before a destructive action. */
+export const Confirmation = (props: ConfirmationProps) => (
+  <div class="found" ref={(box) => onMount(() => box.scrollIntoView({ block: props.block }))}>
+    <p role="alert">{props.warning}</p>
+    <div class="buttons">
+      <button type="button" onClick={() => props.onCancel()}>
+        {useTexts("common").cancel}
+      </button>
+      <button type="button" class="danger" onClick={() => props.onConfirm()}>
+        {props.action}
+      </button>
+    </div>
+  </div>
 );

@@ -1,13 +1,12 @@
-/** The two containers of a view: a sheet, and a page. */
-import { type JSX, onCleanup, onMount } from "solid-js";
+/** The containers of a view: a sheet, a page with its sections, and a screen with one card. */
+import { type JSX, onCleanup, onMount, type ParentProps, Show } from "solid-js";
 import { useViews } from "../base/navigation.tsx";
 import { useTexts } from "../base/page-context.ts";
 
-interface DialogProps {
+interface DialogProps extends ParentProps {
   readonly title: JSX.Element;
   readonly id: string;
   readonly class?: string;
-  readonly children: JSX.Element;
 }
 
 /**
@@ -122,16 +121,37 @@ const closeWhenSwipedDown = (sheet: HTMLDialogElement, head: HTMLElement): void 
   head.addEventListener("pointercancel", end);
 };
 
-interface PageProps {
+interface PageProps extends ParentProps {
   readonly title: JSX.Element;
   readonly class?: string;
-  readonly children: JSX.Element;
 }
 
 /** A page with a heading, below a strip of the landscape. */
 export const Page = (props: PageProps) => (
   <section class={`view ${props.class ?? ""}`} aria-labelledby="page-title">
     <h1 id="page-title">{props.title}</h1>
+    {props.children}
+  </section>
+);
+
+/** A heading and a card in place of the whole page, for example while no nara runs. */
+export const CardScreen = (
+  props: ParentProps<{ readonly title: string; readonly footer?: JSX.Element }>,
+) => (
+  <main class="waking">
+    <h1>{props.title}</h1>
+    <div class="leaf">{props.children}</div>
+    {props.footer}
+  </main>
+);
+
+/** A section of a {@link Page}. */
+export const PageSection = (
+  props: ParentProps<{ readonly title: string; readonly help?: string }>,
+) => (
+  <section aria-label={props.title}>
+    <h2>{props.title}</h2>
+    <Show when={props.help}>{(help) => <p class="help">{help()}</p>}</Show>
     {props.children}
   </section>
 );

@@ -4,17 +4,14 @@ import { Index, Show } from "solid-js";
 import type { NaraCard } from "../../nara/view/view.ts";
 import { shortName } from "../../shared/short-name.ts";
 import { hasNamesake, useFriendName } from "../base/friend-names.ts";
-import type { NaraNames } from "../base/names.ts";
 import { usePage } from "../base/page-context.ts";
-
-export const useNames = (): NaraNames => usePage().names;
 
 /**
  * The name of one nara. That of another person's nara is a filled pill. Tests read the full name from
  * `data-name`, and that of the page's own nara from `data-me`.
  */
 export const NaraName = (props: { readonly name: string; readonly withRealName?: boolean }) => {
-  const { shownName, nicknameOf, kindOf } = useNames();
+  const { shownName, nicknameOf, kindOf } = usePage().names;
   const label = (): string =>
     props.withRealName ? nicknameOf(props.name) || shortName(props.name) : shownName(props.name);
   return (
@@ -52,7 +49,7 @@ export const NamesIn = (props: {
   readonly text: string;
   readonly among?: readonly (string | undefined)[];
 }) => {
-  const { shownName, isKnown } = useNames();
+  const { shownName, isKnown } = usePage().names;
   const isName = (part: string) => part !== "" && (props.among?.includes(part) ?? isKnown(part));
   return (
     <bdi>
@@ -71,7 +68,7 @@ export const NamesIn = (props: {
 
 /** Like {@link NamesIn}, but the names look like the other words. They are only kept from being translated. */
 export const PlainNamesIn = (props: { readonly text: string }) => {
-  const { splitAtNames } = useNames();
+  const { splitAtNames } = usePage().names;
   // `Index` keeps the nodes, so a screen reader does not say the sentence again when a nara arrives.
   return (
     <Index each={splitAtNames(props.text)}>

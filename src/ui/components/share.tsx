@@ -5,7 +5,7 @@ import { addressOf } from "../../shared/addresses.ts";
 import { shortName } from "../../shared/short-name.ts";
 import { hasServer } from "../../worker/base/own-server.ts";
 import { addressOfFrame, embedLine, villageLine, withLanguage } from "../base/embedding.ts";
-import { linkTo } from "../base/navigation.tsx";
+import { LinkButton, linkTo } from "../base/navigation.tsx";
 import { usePage, useTexts } from "../base/page-context.ts";
 import { Answer, createAnswer } from "./answer.tsx";
 
@@ -59,9 +59,7 @@ export const CopyButton = (props: { readonly text: string }) => {
     );
   return (
     <Show when={navigator.clipboard !== undefined}>
-      <button type="button" class="link" onClick={() => void copy()}>
-        {isCopied() ? texts.copied : texts.copy}
-      </button>
+      <LinkButton onClick={copy}>{isCopied() ? texts.copied : texts.copy}</LinkButton>
     </Show>
   );
 };

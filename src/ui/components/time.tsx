@@ -1,9 +1,8 @@
-import { type JSX, Show } from "solid-js";
+import { type ParentProps, Show } from "solid-js";
 import { usePage, useTexts } from "../base/page-context.ts";
 
-interface TimeProps {
+interface TimeProps extends ParentProps {
   readonly atMs: number;
-  readonly children: JSX.Element;
 }
 
 /**

@@ -35,7 +35,7 @@ export const AmongReaders = (props: { readonly website: string }) => {
           <button
             type="button"
             disabled={answer.busy()}
-            onClick={() => void answer.waitFor(client.ask("goToVillage", [""]))}
+            onClick={() => void answer.ask("goToVillage", [""])}
           >
             {texts.goHome}
           </button>
@@ -59,7 +59,7 @@ export const MeetReaders = (props: { readonly website: string }) => {
   const firstScreen = useTexts("firstScreen");
   const { me } = client.view;
   const answer = createAnswer();
-  const go = () => answer.waitFor(client.ask("goToVillage", [props.website]));
+  const go = () => answer.ask("goToVillage", [props.website]);
   return (
     <Dialog id="readers" title={texts.meetReaders(<bdi translate="no">{props.website}</bdi>)}>
       <section class="found" aria-label={firstScreen.yourNara}>

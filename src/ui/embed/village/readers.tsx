@@ -1,16 +1,16 @@
 /** My nara and those of the others who read the same website, and what they do together. */
 
-import { createEffect, createMemo, createSignal, type JSX, on, onCleanup } from "solid-js";
+import { createEffect, createMemo, createSignal, type JSX, on } from "solid-js";
 import type { NeighbourView } from "../../../nara/view/view.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
+import { gameResult, teaseResult } from "../../base/action-results.ts";
 import { troublesOf } from "../../base/connection-status.ts";
 import { usePage } from "../../base/page-context.ts";
+import { listen, runAfter } from "../../base/scoped.ts";
 import type { CommandAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { PlainNamesIn } from "../../components/nara-name.tsx";
 import { Rows } from "../../components/part.tsx";
-import { gameResult } from "../../features/game/game-result.ts";
-import { teaseResult } from "../../features/neighbours/deed-results.ts";
 import { createScenePlayer } from "../../features/scene/scene-player.ts";
 import { isAddressedTo, type News } from "../../features/scene/scenes.ts";
 import { touchAnswer } from "../../features/scene/touch-rules.ts";
@@ -83,11 +83,9 @@ export const Readers = (props: ReadersProps) => {
     if (document.hasFocus()) button?.focus({ preventScroll: true });
   };
   createEffect(() => chosenName() !== "" && !isChosenHere() && endChoice());
-  const endChoiceOnEscape = ({ key }: KeyboardEvent): void => {
+  listen(window, "keydown", ({ key }: KeyboardEvent) => {
     if (key === "Escape" && isChosenHere()) endChoice();
-  };
-  addEventListener("keydown", endChoiceOnEscape);
-  onCleanup(() => removeEventListener("keydown", endChoiceOnEscape));
+  });
 
   let pats = 0;
   const tap = (name: string, button: HTMLElement): void => {
@@ -121,9 +119,7 @@ export const Readers = (props: ReadersProps) => {
     return showsOthers() ? "" : texts.othersHidden(me.name);
   };
   createEffect(() => {
-    if (answer.text() === "") return;
-    const timer = setTimeout(() => answer.show(""), answerMs);
-    onCleanup(() => clearTimeout(timer));
+    if (answer.text() !== "") runAfter(answerMs, () => answer.show(""));
   });
 
   /** A village shows no nicknames. */
@@ -239,24 +235,18 @@ export const Readers = (props: ReadersProps) => {
 
 /** What my nara can do to the chosen one. */
 function createActions(chosenName: () => string, answer: CommandAnswer) {
-  const { client, catalogue } = usePage();
-  const { scene, deedResults, jokes, games } = catalogue;
+  const { scene, deedResults, jokes, games } = usePage().catalogue;
   return {
     wave: (name = chosenName()) =>
-      answer.send(
-        () => client.ask("wave", [name]),
+      answer.sendCommand(
+        "wave",
+        [name],
         // All readers are on the plaza, so the wave arrives at once.
         () => scene.sentences.wave(null, name),
       ),
     tease: (name = chosenName()) =>
-      answer.send(
-        () => client.ask("tease", [name]),
-        (sent) => teaseResult(deedResults, jokes, sent, name),
-      ),
+      answer.sendCommand("tease", [name], (sent) => teaseResult(deedResults, jokes, sent, name)),
     play: (hand: (typeof hands)[number]) =>
-      answer.send(
-        () => client.ask("play", [chosenName(), hand]),
-        (result) => gameResult(games, result),
-      ),
+      answer.sendCommand("play", [chosenName(), hand], (result) => gameResult(games, result)),
   };
 }

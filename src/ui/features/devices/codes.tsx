@@ -3,6 +3,7 @@
 import encodeQR from "qr";
 import { BarcodeDetector } from "qr/decode.js";
 import { createSignal, type JSX, onCleanup, onMount, Show } from "solid-js";
+import { LinkButton } from "../../base/navigation.tsx";
 import { useTexts } from "../../base/page-context.ts";
 import { Answer, type CommandAnswer } from "../../components/answer.tsx";
 import { TextField } from "../../components/controls.tsx";
@@ -26,9 +27,9 @@ export const EnterOrShowCode = (props: EnterOrShowCodeProps) => {
         {props.enter}
       </Show>
       <p class="buttons">
-        <button type="button" class="link" onClick={() => setEntering(!isEntering())}>
+        <LinkButton onClick={() => setEntering(!isEntering())}>
           {isEntering() ? texts.showInstead : texts.enterInstead}
-        </button>
+        </LinkButton>
       </p>
     </>
   );

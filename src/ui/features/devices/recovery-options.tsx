@@ -4,12 +4,13 @@
  */
 
 import { bytesToHex } from "@noble/hashes/utils.js";
-import { createResource, createSignal, onCleanup, onMount, Show } from "solid-js";
+import { createEffect, createResource, createSignal, onMount, Show } from "solid-js";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { Outcome } from "../../../nara/base/outcome.ts";
 import type { NaraClient } from "../../base/nara-client.ts";
 import { linkWithSecret } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { runAfter } from "../../base/scoped.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { CodeForm, EnterOrShowCode, ShownCode } from "./codes.tsx";
@@ -160,8 +161,7 @@ export const AddDevice = () => {
   const shown = createAnswer();
   const entered = createAnswer();
   const canPhoneOpenLink = !loopbackHost.test(location.hostname);
-  let expiry = 0;
-  onCleanup(() => clearTimeout(expiry));
+  createEffect(() => code() && runAfter(codeLastsMs, () => setCode(undefined)));
 
   /** Only the soul is sent. The other device gets the user data from the server's copy. */
   const send = async (linkCode: string) => {
@@ -172,9 +172,7 @@ export const AddDevice = () => {
   };
   const showCode = async (): Promise<void> => {
     const next = newLinkCode();
-    if (!(await shown.waitFor(send(next))).ok) return;
-    setCode(next);
-    expiry = window.setTimeout(() => setCode(undefined), codeLastsMs);
+    if ((await shown.waitFor(send(next))).ok) setCode(next);
   };
   const sendToEntered = async (to: string): Promise<void> => {
     const sent = await entered.waitFor(send(to), texts.sending);

@@ -14,6 +14,7 @@ import type { FriendView } from "../../../nara/view/view.ts";
 import { shortName } from "../../../shared/short-name.ts";
 import { shareImage, wrapLines } from "../../base/downloads.ts";
 import { useFriendName } from "../../base/friend-names.ts";
+import { LinkButton } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
 import { noonOf } from "../../base/time.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
@@ -84,8 +85,9 @@ export function createDreamViews(texts: DreamTexts) {
         .toSorted((a, b) => Number(isInDream(b)) - Number(isInDream(a)));
     });
     const send = async (friend: FriendView): Promise<void> => {
-      const sent = await answer.send(
-        () => client.ask("sendDream", [friend.key, caption(), unwrap(props.dream)]),
+      const sent = await answer.sendCommand(
+        "sendDream",
+        [friend.key, caption(), unwrap(props.dream)],
         () => labels.sent(friendName(friend)),
       );
       if (sent !== undefined) setSentTo([...sentTo(), friend.key]);
@@ -105,9 +107,7 @@ export function createDreamViews(texts: DreamTexts) {
           <figcaption>
             <p class="dream-caption">{caption()}</p>
             <p class="dream-note">{props.note ?? date()}</p>
-            <button type="button" class="link" onClick={() => void share()}>
-              {labels.share}
-            </button>
+            <LinkButton onClick={share}>{labels.share}</LinkButton>
           </figcaption>
         </figure>
         <div class="dream-buttons">
@@ -142,7 +142,7 @@ export function createDreamViews(texts: DreamTexts) {
           : []),
       ].join(" · ");
     const dismiss = async (): Promise<void> => {
-      const dismissed = await answer.waitFor(client.ask("dismissDream", []));
+      const dismissed = await answer.ask("dismissDream", []);
       // The button is about to disappear, so the focus needs a new place.
       if (dismissed.ok) document.querySelector("main")?.focus({ preventScroll: true });
     };

@@ -4,7 +4,7 @@ import type { Language } from "../../../locales/languages.ts";
 import { usePage } from "../../base/page-context.ts";
 import { createPageInSight } from "../../base/page-visibility.ts";
 import { dayOf } from "../../base/time.ts";
-import { onDemand } from "../../components/on-demand.tsx";
+import { onDemand } from "../../components/part.tsx";
 import type { DreamTexts } from "./dream-views.tsx";
 
 const textsIn: Readonly<Record<Language, () => Promise<DreamTexts>>> = {

@@ -3,11 +3,13 @@
 import { useLocation } from "@solidjs/router";
 import { createEffect, createSignal, For, onCleanup, Show } from "solid-js";
 import type { FriendsView, InvitationView } from "../../../nara/view/view.ts";
+import type { NaraView } from "../../../nara/view/view-parts.ts";
 import { addressOf, findInvitationCode } from "../../../shared/addresses.ts";
 import { askNara } from "../../base/ask-nara.ts";
 import { subjectOf } from "../../base/friend-names.ts";
-import { Link, linkTo, useViews } from "../../base/navigation.tsx";
+import { Link, LinkButton, linkTo, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { runEvery } from "../../base/scoped.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { createSettingChanges, Fold, TextField } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
@@ -50,29 +52,23 @@ export const Invite = () => {
 
   const invite = async (): Promise<void> => {
     if (answer.busy()) return;
-    const made = await answer.waitFor(client.ask("invite", []), texts.making);
+    const made = await answer.ask("invite", [], texts.making);
     if (made.ok) setShownExpiryMs(made.value.expiresAtMs);
   };
   let hasChosen = false;
   createEffect(() => {
-    const isConnected = view.plaza.state === "open" && view.friends.postOffice !== "unreachable";
-    if (hasChosen || (unused() === undefined && !isConnected)) return;
+    if (hasChosen || (unused() === undefined && !isConnected(view))) return;
     hasChosen = true;
     if (setShownExpiryMs(unused()?.expiresAtMs) === undefined) void invite();
   });
 
   const withdraw = ({ code }: OwnInvitation) =>
-    answer.send(
-      () => client.ask("dismissInvitation", [code]),
-      () => texts.withdrawn,
-    );
+    answer.sendCommand("dismissInvitation", [code], () => texts.withdrawn);
   const Validity = (props: { readonly of: OwnInvitation }) => (
     <p class="help">
       {texts.validUntil(dates.dateAndTime(props.of.expiresAtMs))}{" "}
       <b role="status">{props.of.acceptedCount > 0 && texts.accepted(props.of.acceptedCount)}</b>{" "}
-      <button type="button" class="link" onClick={() => void withdraw(props.of)}>
-        {texts.withdraw}
-      </button>
+      <LinkButton onClick={() => withdraw(props.of)}>{texts.withdraw}</LinkButton>
     </p>
   );
 
@@ -161,8 +157,7 @@ export const Accept = () => {
     const isConnecting = (): boolean => trouble() === notConnected;
     const error = () => !isConnecting() && trouble();
     createEffect(() => error() && setFailed(true));
-    const timer = setInterval(() => isConnecting() && setAttempt(attempt() + 1), retryDelayMs);
-    onCleanup(() => clearInterval(timer));
+    runEvery(retryDelayMs, () => isConnecting() && setAttempt(attempt() + 1));
     return (
       <>
         <Show when={!error() && !value()}>
@@ -201,8 +196,7 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
   const lacksNickname = client.view.preferences.nickname === "";
   const [nickname, setNickname] = createSignal("");
   /** Without a connection, the person would not learn that the invitation was withdrawn. */
-  const isConnected = (): boolean =>
-    client.view.plaza.state === "open" && client.view.friends.postOffice !== "unreachable";
+  const canAccept = (): boolean => isConnected(client.view);
   let isOpen = true;
   onCleanup(() => {
     isOpen = false;
@@ -210,11 +204,10 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
 
   const accept = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
-    if (!isConnected() || answer.busy() || naming.answer.busy()) return;
+    if (!canAccept() || answer.busy() || naming.answer.busy()) return;
     if (nickname() !== "" && !(await naming.setPreferences({ nickname: nickname() }))) return;
     if (lacksNickname) flags.set("name-asked", true);
-    const asked = client.ask("acceptInvitation", [props.invitation.code]);
-    const friend = await answer.waitFor(asked, texts.accepting);
+    const friend = await answer.ask("acceptInvitation", [props.invitation.code], texts.accepting);
     // This also removes the secret from the address and from the history.
     if (friend.ok && isOpen) replace("letters", subjectOf(friend.value));
   };
@@ -234,8 +227,8 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
             onInput={setNickname}
           />
         </Show>
-        <button type="submit" class="primary" aria-disabled={answer.busy() || !isConnected()}>
-          {isConnected() ? texts.accept : texts.connecting}
+        <button type="submit" class="primary" aria-disabled={answer.busy() || !canAccept()}>
+          {canAccept() ? texts.accept : texts.connecting}
         </button>
         <Answer answer={naming.answer.refused() ? naming.answer : answer} />
       </form>
@@ -255,3 +248,6 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
 
 /** The link of an invitation. Its code follows a `#`, so browsers do not send it to the server. */
 const linkOfInvitation = (code: string): string => linkTo(`${addressOf("accept")}#${code}`);
+
+const isConnected = ({ plaza, friends }: NaraView): boolean =>
+  plaza.state === "open" && friends.postOffice !== "unreachable";

@@ -4,21 +4,19 @@ import type { InvitationView, NaraCard } from "../../../nara/view/view.ts";
 import { shortName } from "../../../shared/short-name.ts";
 import { subjectOf } from "../../base/friend-names.ts";
 import { Link, useViews } from "../../base/navigation.tsx";
-import { usePage, useTexts } from "../../base/page-context.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
+import { useTexts } from "../../base/page-context.ts";
+import { createAnswer, Refusal } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature.tsx";
 
 export const Requests = (props: { readonly requests: readonly InvitationView[] }) => {
-  const { client } = usePage();
   const texts = useTexts("inviting");
   const { open } = useViews();
   const answer = createAnswer();
   const accept = async ({ code }: InvitationView): Promise<void> => {
-    const friend = await answer.waitFor(client.ask("acceptInvitation", [code]));
+    const friend = await answer.ask("acceptInvitation", [code]);
     if (friend.ok) open("letters", subjectOf(friend.value));
   };
-  const decline = ({ code }: InvitationView) =>
-    answer.waitFor(client.ask("dismissInvitation", [code]));
+  const decline = ({ code }: InvitationView) => answer.ask("dismissInvitation", [code]);
   return (
     <>
       <For each={props.requests}>
@@ -43,9 +41,7 @@ export const Requests = (props: { readonly requests: readonly InvitationView[] }
           </div>
         )}
       </For>
-      <Show when={answer.refused()}>
-        <Answer answer={answer} />
-      </Show>
+      <Refusal answer={answer} />
     </>
   );
 };

@@ -6,6 +6,7 @@ import type { GameResult } from "../../../nara/services/rock-paper-scissors.ts";
 import type { FriendView } from "../../../nara/view/view.ts";
 import type { Mood } from "../../../shared/creature/face.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
+import { describeHands, gameResult } from "../../base/action-results.ts";
 import { isFriendAwake } from "../../base/connection-status.ts";
 import { findFriend, useNameOf } from "../../base/friend-names.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
@@ -14,7 +15,6 @@ import { Creature } from "../../components/creature.tsx";
 import { MailTrouble, markOthersRead } from "../../components/friend-mail.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { FriendOrNaraName, NamesIn, NaraName } from "../../components/nara-name.tsx";
-import { describeHands, gameResult } from "./game-result.ts";
 import "./game.css";
 
 export const Game = (props: { readonly subject: string }) => {
@@ -45,7 +45,7 @@ const WithNeighbour = (props: { readonly name: string }) => {
   const play = async (hand: Hand): Promise<void> => {
     setMine(hand);
     setPlayed(undefined);
-    const result = await answer.waitFor(client.ask("play", [props.name, hand]));
+    const result = await answer.ask("play", [props.name, hand]);
     if (result.ok) {
       setPlayed(result.value);
       answer.show(gameResult(texts, result.value));
@@ -102,8 +102,7 @@ const WithFriend = (props: { readonly friend: FriendView }) => {
     if (state() === "their turn") return texts.waitingFor(name());
     return state() === "over" ? texts.playAgain : texts.choose;
   };
-  const play = (hand: Hand) =>
-    answer.waitFor(client.ask("playWithFriend", [props.friend.key, hand]));
+  const play = (hand: Hand) => answer.ask("playWithFriend", [props.friend.key, hand]);
 
   return (
     <>

@@ -1,5 +1,5 @@
 /** The part of a change of domain that every page has. It loads the rest (handover.tsx) on demand. */
-import { createSignal, type JSX, Show } from "solid-js";
+import { createSignal, type ParentProps, Show } from "solid-js";
 import type { Language } from "../../../locales/languages.ts";
 import { retryDownload } from "../../../shared/retry-download.ts";
 import {
@@ -11,7 +11,7 @@ import {
 import { fetchText, hasServer } from "../../../worker/base/own-server.ts";
 import { usePage } from "../../base/page-context.ts";
 import { createSessionValues } from "../../base/page-values.ts";
-import { onDemand } from "../../components/on-demand.tsx";
+import { onDemand } from "../../components/part.tsx";
 import { conflictValue, noticeValue, readDomainChange, stayValue } from "./handover-state.ts";
 
 /**
@@ -50,7 +50,7 @@ export async function startHandoverPage(root: HTMLElement, language: Language): 
 }
 
 /** Shows its children once the user has chosen a nara, so that the right one opens the link. */
-export const AfterNaraChoice = (props: { readonly children: JSX.Element }) => {
+export const AfterNaraChoice = (props: ParentProps) => {
   const [arrivedId, onDone] = usePendingValue(conflictValue);
   return (
     <Show when={arrivedId()} keyed fallback={props.children}>

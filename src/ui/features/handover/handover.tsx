@@ -13,11 +13,13 @@ import { handoverUrl, parseHandoverFragment } from "../../../shared/server-contr
 import { shortName } from "../../../shared/short-name.ts";
 import { type HandoverStep, runHandoverStep } from "../../../worker/handover/run-step.ts";
 import { isIosApp } from "../../base/installer.ts";
+import { LinkButton } from "../../base/navigation.tsx";
 import { unsubscribeBrowser } from "../../base/notifications.ts";
 import { type PageFlag, usePage } from "../../base/page-context.ts";
 import { createPageValues, createSessionValues, type PageValues } from "../../base/page-values.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature.tsx";
+import { CardScreen } from "../../components/layout.tsx";
 import { fetchReplacedNaras } from "../settings/backups.ts";
 import { conflictValue, noticeValue, readDomainChange, stayValue } from "./handover-state.ts";
 
@@ -43,13 +45,7 @@ export async function runHandoverPage(root: HTMLElement, language: Language): Pr
   const show = (content: () => JSX.Element): void => {
     dispose?.();
     root.replaceChildren();
-    const screen = () => (
-      <main class="waking">
-        <h1>{texts.title}</h1>
-        <div class="leaf">{content()}</div>
-      </main>
-    );
-    dispose = render(screen, root);
+    dispose = render(() => <CardScreen title={texts.title}>{content()}</CardScreen>, root);
   };
   const startAgain = (): void => location.replace(location.origin + path);
   const stay = (): void => {
@@ -133,39 +129,36 @@ export const ChooseNara = (props: { readonly arrivedId: string; onDone(): void }
   const answer = createAnswer();
   const arrived = () => replaced()?.filter(({ id }) => id === props.arrivedId);
   const useArrived = async (): Promise<void> => {
-    const result = await answer.waitFor(client.ask("bringBackReplaced", [props.arrivedId]));
+    const result = await answer.ask("bringBackReplaced", [props.arrivedId]);
     if (result.ok) props.onDone();
   };
   return (
-    <main class="waking">
-      <h1>{texts.twoNaras}</h1>
-      <div class="leaf">
-        <p>{texts.whichOne(location.host)}</p>
-        <For each={arrived()}>
-          {(nara) => (
-            <div class="found">
-              <Creature looks={nara} />
-              <p>
-                {texts.arrived} · {texts.friends(nara.friendCount)}
-              </p>
-              <button type="button" class="primary" disabled={answer.busy()} onClick={useArrived}>
-                {texts.use(nara.nickname || shortName(nara.name))}
-              </button>
-            </div>
-          )}
-        </For>
-        <div class="found">
-          <Creature looks={client.view.me} />
-          <p>
-            {texts.wasHere} · {texts.friends(client.view.friends.all.length)}
-          </p>
-          <button type="button" disabled={answer.busy()} onClick={() => props.onDone()}>
-            {texts.use(client.view.preferences.nickname || shortName(client.view.me.name))}
-          </button>
-        </div>
-        <Answer answer={answer} />
+    <CardScreen title={texts.twoNaras}>
+      <p>{texts.whichOne(location.host)}</p>
+      <For each={arrived()}>
+        {(nara) => (
+          <div class="found">
+            <Creature looks={nara} />
+            <p>
+              {texts.arrived} · {texts.friends(nara.friendCount)}
+            </p>
+            <button type="button" class="primary" disabled={answer.busy()} onClick={useArrived}>
+              {texts.use(nara.nickname || shortName(nara.name))}
+            </button>
+          </div>
+        )}
+      </For>
+      <div class="found">
+        <Creature looks={client.view.me} />
+        <p>
+          {texts.wasHere} · {texts.friends(client.view.friends.all.length)}
+        </p>
+        <button type="button" disabled={answer.busy()} onClick={() => props.onDone()}>
+          {texts.use(client.view.preferences.nickname || shortName(client.view.me.name))}
+        </button>
       </div>
-    </main>
+      <Answer answer={answer} />
+    </CardScreen>
   );
 };
 
@@ -175,9 +168,7 @@ export const MovedNotice = (props: { onDone(): void }) => {
   return (
     <p class="notice">
       {textsIn[catalogue.language].moved(location.host)}{" "}
-      <button type="button" class="link" onClick={() => props.onDone()}>
-        {catalogue.notices.dismiss}
-      </button>
+      <LinkButton onClick={() => props.onDone()}>{catalogue.notices.dismiss}</LinkButton>
     </p>
   );
 };

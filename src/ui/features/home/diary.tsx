@@ -9,7 +9,7 @@ import { findFriend } from "../../base/friend-names.ts";
 import { Link, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { createPageInSight } from "../../base/page-visibility.ts";
-import { dayOf } from "../../base/time.ts";
+import { dayMs, dayOf } from "../../base/time.ts";
 import { Face } from "../../components/creature.tsx";
 import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
 import { Rows } from "../../components/part.tsx";
@@ -20,7 +20,6 @@ import { byImportance, letterStoryId, type Story, storiesOf } from "./diary-stor
 
 const latestCount = 3;
 const storiesPerDay = 8;
-const dayMs = 86_400_000;
 /** Older souvenirs are only in the album, so that the diary stays short. */
 const souvenirsForMs = 7 * dayMs;
 

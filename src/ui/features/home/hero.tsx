@@ -1,7 +1,9 @@
 /** My nara in its landscape, with its name below. Around it, events are played. */
-import { type Accessor, createEffect, createSignal, For, onCleanup, Show } from "solid-js";
+
+import { type Accessor, createEffect, createSignal, For, Show } from "solid-js";
 import type { Mood } from "../../../shared/creature/face.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { listen, runAfter } from "../../base/scoped.ts";
 import { Creature } from "../../components/creature.tsx";
 import { InTurn } from "../../components/part.tsx";
 import { Scene } from "../scene/scene.tsx";
@@ -70,16 +72,8 @@ const Birth = (props: { readonly birth: BirthSteps }) => {
     const step = props.birth.step();
     return step === "home" ? "" : texts.steps[step];
   };
-  const onKey = (event: KeyboardEvent): void => {
-    if (event.key === "Escape") props.birth.skip();
-  };
-  const onWheel = (): void => props.birth.skip();
-  window.addEventListener("keydown", onKey);
-  window.addEventListener("wheel", onWheel, { passive: true });
-  onCleanup(() => {
-    window.removeEventListener("keydown", onKey);
-    window.removeEventListener("wheel", onWheel);
-  });
+  listen(window, "keydown", ({ key }: KeyboardEvent) => key === "Escape" && props.birth.skip());
+  listen(window, "wheel", () => props.birth.skip(), { passive: true });
   return (
     <>
       <div class="motes" aria-hidden="true">
@@ -118,10 +112,7 @@ const after: Readonly<Record<BirthStep, { readonly lastsMs: number; readonly nex
   home: { lastsMs: 0, next: "home" },
 };
 
-export interface BirthSteps {
-  readonly step: Accessor<BirthStep>;
-  skip(): void;
-}
+type BirthSteps = ReturnType<typeof createBirthSteps>;
 
 /**
  * Advances the birth animation step by step. The nara already runs while the animation plays.
@@ -129,17 +120,11 @@ export interface BirthSteps {
  * @param isShown false on later visits, and for people who want no animation.
  * @param isCovered while a sheet covers the home page, the animation waits.
  */
-export const createBirthSteps = (
-  page: Window,
-  isShown: boolean,
-  isCovered: Accessor<boolean>,
-): BirthSteps => {
+export const createBirthSteps = (isShown: boolean, isCovered: Accessor<boolean>) => {
   const [step, setStep] = createSignal<BirthStep>(isShown ? "stirring" : "home");
   createEffect(() => {
     const { lastsMs, next } = after[step()];
-    if (next === step() || isCovered()) return;
-    const timer = page.setTimeout(() => setStep(next), lastsMs);
-    onCleanup(() => page.clearTimeout(timer));
+    if (next !== step() && !isCovered()) runAfter(lastsMs, () => setStep(next));
   });
   return { step, skip: () => setStep("home") };
 };

@@ -1,16 +1,19 @@
 /** The home page: my nara in its landscape, its aura and clout, and the diary. */
 import { createEffect, createMemo, createSignal, For, onCleanup, Show } from "solid-js";
+import { withSign } from "../../../locales/formats.ts";
+import { fogOf, hueNameOf } from "../../../shared/creature/drawing.ts";
 import { parseBlockedReason } from "../../../shared/server-contract.ts";
 import { isLeftOnPurpose, offlineText, troublesOf } from "../../base/connection-status.ts";
 import { HoodLink, Link, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { Creature } from "../../components/creature.tsx";
+import { Dialog } from "../../components/layout.tsx";
 import { InTurn } from "../../components/part.tsx";
 import { Requests } from "../friends/requests.tsx";
 import { MovedNoticeSlot } from "../handover/handover-hooks.tsx";
 import { LetterCard } from "../post/letters/unread-letters.tsx";
 import { PresentAtDoor } from "../residents/residents.tsx";
 import { fetchReplacedNaras } from "../settings/backups.ts";
-import { AuraCard, CloutCard } from "./cards.tsx";
 import { Diary } from "./diary.tsx";
 import { createBirthSteps, Hero } from "./hero.tsx";
 import {
@@ -28,7 +31,7 @@ export const Home = () => {
   const { isSheetOpen } = useViews();
   // A nara that the recovery cookie has restored is not born again.
   const isBirthShown = !flags.has("birth-shown") && !client.isRestored() && !reducedMotion;
-  const birth = createBirthSteps(window, isBirthShown, isSheetOpen);
+  const birth = createBirthSteps(isBirthShown, isSheetOpen);
   createEffect(() => {
     document.documentElement.dataset.step = birth.step();
     if (birth.step() === "home" && !isSheetOpen()) flags.set("birth-shown", true);
@@ -84,7 +87,7 @@ export const Home = () => {
 };
 
 /** Warns about a lost connection, a failed postcard, and a wrong clock. */
-export const PlazaNotice = () => {
+const PlazaNotice = () => {
   const { client, now } = usePage();
   const texts = useTexts("notices");
   const offline = createMemo(() => {
@@ -126,18 +129,14 @@ const UndoNotice = () => {
   const { client, flags, names, now } = usePage();
   const texts = useTexts("notices");
   const replaced = fetchReplacedNaras(client);
-  const [isClosed, setClosed] = createSignal(false);
   const recent = () => {
     const nara = replaced()?.[0];
     // The user has just chosen between a pinned nara and the current one (handover.tsx).
     if (nara === undefined || nara.isPinned || now() - nara.replacedAtMs >= shownForMs)
       return undefined;
-    return isClosed() || flags.has(`undo-notice-closed-${nara.replacedAtMs}`) ? undefined : nara;
+    return flags.has(`undo-notice-closed-${nara.replacedAtMs}`) ? undefined : nara;
   };
-  const close = (replacedAtMs: number): void => {
-    flags.set(`undo-notice-closed-${replacedAtMs}`, true);
-    setClosed(true);
-  };
+  const close = (replacedAtMs: number) => flags.set(`undo-notice-closed-${replacedAtMs}`, true);
   return (
     <Show when={recent()}>
       {(nara) => (
@@ -155,5 +154,82 @@ const UndoNotice = () => {
         </p>
       )}
     </Show>
+  );
+};
+
+const AuraCard = () => {
+  const { me } = usePage().client.view;
+  const texts = useTexts("aura");
+  const words = useAuraWords();
+  return (
+    <Link view="aura" class="fact aura-card">
+      <Swatch colours={[me.aura.primary, me.aura.secondary]} />
+      <span class="fact-label">{texts.title}</span> <span class="fact-value">{words()}</span>
+    </Link>
+  );
+};
+
+/** Explains the colours of the aura. */
+export const AuraSheet = () => {
+  const { client, now } = usePage();
+  const texts = useTexts("aura");
+  const { age } = useTexts("common");
+  const words = useAuraWords();
+  const { me } = client.view;
+  return (
+    <Dialog id="aura" class="aura" title={`${texts.title}: ${words()}`}>
+      <Creature looks={me} />
+      <For each={["primary", "secondary"] as const}>
+        {(part) => (
+          <p class="aura-colour">
+            <Swatch colours={[me.aura[part]]} />
+            <span>{texts[part](texts.hues[hueNameOf(me.aura[part])])}</span>
+          </p>
+        )}
+      </For>
+      <p>{texts.shift(age(now() - me.lastStartAtMs))}</p>
+    </Dialog>
+  );
+};
+
+/** "violet and gold". */
+const useAuraWords = (): (() => string) => {
+  const { me } = usePage().client.view;
+  const texts = useTexts("aura");
+  return () => {
+    const [first, second] = [hueNameOf(me.aura.primary), hueNameOf(me.aura.secondary)];
+    return first === second ? texts.hues[first] : texts.both(texts.hues[first], texts.hues[second]);
+  };
+};
+
+const Swatch = (props: { readonly colours: readonly string[] }) => (
+  <span
+    class="swatch"
+    style={{
+      "--from": fogOf(props.colours[0] ?? ""),
+      "--to": fogOf(props.colours.at(-1) ?? ""),
+    }}
+  />
+);
+
+/** The value of my nara's clout, and its latest gain. The sheet that it opens explains rank and decay. */
+const CloutCard = () => {
+  const { view } = usePage().client;
+  const texts = useTexts("clout");
+  const value = (): string => (view.clout ? withSign(view.clout.points).replace("+", "") : "…");
+  const gain = (): string => {
+    const { gain: latest, points = 0 } = view.clout ?? {};
+    // Clout fades, and a gain above the total would look like a mistake.
+    const isShown = latest && Math.round(10 * latest.points) <= Math.round(10 * points);
+    return isShown ? `${withSign(latest.points)} ${texts.causes[latest.cause]}` : "";
+  };
+  return (
+    <Link view="clout" class="fact clout-card">
+      <span class="fact-label">{texts.title}</span>{" "}
+      <span class="fact-value" data-clout aria-busy={!view.clout?.isCurrent}>
+        {value()}
+      </span>{" "}
+      <span class="clout-gain">{gain()}</span>
+    </Link>
   );
 };

@@ -1,19 +1,20 @@
 /** What Home offers at the right moment: notifications, recovery, a nickname, a dream, and installation. */
+
 import {
   createEffect,
   createMemo,
   createResource,
   createSignal,
   Match,
-  onCleanup,
   onMount,
   Show,
   Switch,
 } from "solid-js";
-import { Link, useViews } from "../../base/navigation.tsx";
+import { Link, LinkButton, useViews } from "../../base/navigation.tsx";
 import { useNotifications } from "../../base/notifications.ts";
 import { type PageContext, usePage, useTexts } from "../../base/page-context.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
+import { runAfter, runEvery } from "../../base/scoped.ts";
+import { createAnswer, Refusal } from "../../components/answer.tsx";
 import { WithDreamViews } from "../dreams/load-dreams.tsx";
 
 /** Offers notifications after the first friend, until the person has answered. */
@@ -54,9 +55,9 @@ export const NotificationOffer = () => {
             </button>
           </Match>
         </Switch>{" "}
-        <button type="button" class="link" onClick={() => flags.set("notifications-offered", true)}>
+        <LinkButton onClick={() => flags.set("notifications-offered", true)}>
           {obstacle() === "denied" ? texts.close : texts.decline}
-        </button>
+        </LinkButton>
       </p>
     </Show>
   );
@@ -92,12 +93,8 @@ export const RecoveryOffer = () => {
     <Show when={isOffered()}>
       <p class="notice">
         {texts.why}{" "}
-        <button type="button" class="link" onClick={accept}>
-          {isLocalOnly() ? texts.saveBackup : texts.setUp}
-        </button>{" "}
-        <button type="button" class="link" onClick={close}>
-          {texts.decline}
-        </button>
+        <LinkButton onClick={accept}>{isLocalOnly() ? texts.saveBackup : texts.setUp}</LinkButton>{" "}
+        <LinkButton onClick={close}>{texts.decline}</LinkButton>
       </p>
     </Show>
   );
@@ -136,7 +133,7 @@ export const NameQuestion = () => {
   const save = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     const changes = { nickname: field.value };
-    if ((await answer.waitFor(page.client.ask("setPreferences", [changes]))).ok) close();
+    if ((await answer.ask("setPreferences", [changes])).ok) close();
   };
   return (
     <Show when={isNameQuestionOpen(page)}>
@@ -158,13 +155,9 @@ export const NameQuestion = () => {
             <button type="submit" class="primary">
               {texts.done}
             </button>
-            <button type="button" class="link" onClick={close}>
-              {texts.skip}
-            </button>
+            <LinkButton onClick={close}>{texts.skip}</LinkButton>
           </div>
-          <Show when={answer.refused()}>
-            <Answer answer={answer} />
-          </Show>
+          <Refusal answer={answer} />
         </form>
       </div>
     </Show>
@@ -221,11 +214,8 @@ export const InstallOffer = () => {
   const [isOffered, setOffered] = createSignal(false);
   onMount(() => {
     if (flags.has("install-offer-closed")) return;
-    const timer = window.setTimeout(
-      () => setOffered(true),
-      lastLooks === undefined ? offeredAfterMs - performance.now() : 0,
-    );
-    onCleanup(() => window.clearTimeout(timer));
+    const delayMs = lastLooks === undefined ? offeredAfterMs - performance.now() : 0;
+    runAfter(delayMs, () => setOffered(true));
   });
   const close = (): void => {
     flags.set("install-offer-closed", true);
@@ -234,11 +224,10 @@ export const InstallOffer = () => {
   const isShown = (): boolean => isOffered() && installer.way() !== "no";
   createEffect(() => {
     if (!isShown()) return;
-    const timer = window.setInterval(() => {
+    runEvery(staysForMs, () => {
       const isInUse = document.querySelector(".install-offer:is(:hover, :focus-within)") !== null;
       if (!isInUse && document.visibilityState === "visible") setOffered(false);
-    }, staysForMs);
-    onCleanup(() => window.clearInterval(timer));
+    });
   });
   return (
     <Show when={isShown()}>
@@ -250,9 +239,7 @@ export const InstallOffer = () => {
               {texts.showHow}
             </Link>
           </Show>{" "}
-          <button type="button" class="link" onClick={close}>
-            {texts.decline}
-          </button>
+          <LinkButton onClick={close}>{texts.decline}</LinkButton>
         </p>
       </div>
     </Show>
@@ -266,10 +253,7 @@ export const HowToInstall = () => {
   return (
     <Switch>
       <Match when={installer.way() === "button"}>
-        {texts.offer}{" "}
-        <button type="button" class="link" onClick={() => void installer.install()}>
-          {texts.install}
-        </button>
+        {texts.offer} <LinkButton onClick={() => installer.install()}>{texts.install}</LinkButton>
       </Match>
       <Match when={installer.way() === "ios"}>{texts.howToOnIos}</Match>
     </Switch>

@@ -1,10 +1,10 @@
 /** Blocking and reporting a nara: the controls, and the sheet for its profile, a letter or a postcard. */
 import { useLocation } from "@solidjs/router";
-import { createResource, createSignal, type JSX, Match, Show, Switch } from "solid-js";
+import { createResource, createSignal, Match, type ParentProps, Show, Switch } from "solid-js";
 import type { ReportSelection } from "../../../nara/services/abuse-reports.ts";
 import { hasServer } from "../../../worker/base/own-server.ts";
 import { findBlocked, relationTo } from "../../base/friend-names.ts";
-import { Link } from "../../base/navigation.tsx";
+import { Link, LinkButton } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Dialog } from "../../components/layout.tsx";
@@ -17,16 +17,12 @@ export interface NamedKey {
 }
 
 /** @param props.children further buttons in the same row */
-export const BlockButton = (props: {
-  readonly nara: NamedKey;
-  readonly children?: JSX.Element;
-}) => {
+export const BlockButton = (props: ParentProps<{ readonly nara: NamedKey }>) => {
   const { client } = usePage();
   const texts = useTexts("friendship");
   const answer = createAnswer();
   const isBlocked = (): boolean => findBlocked(client.view, props.nara.key) !== undefined;
-  const toggle = () =>
-    answer.waitFor(client.ask("block", [props.nara.key, props.nara.name, !isBlocked()]));
+  const toggle = () => answer.ask("block", [props.nara.key, props.nara.name, !isBlocked()]);
   return (
     <div class="stack blocking">
       <div class="buttons">
@@ -49,8 +45,7 @@ export const UnreachableNotice = (props: { readonly nara: NamedKey }) => {
   const texts = useTexts("friendship");
   const answer = createAnswer();
   const relation = () => relationTo(client.view, props.nara.key);
-  const unblock = () =>
-    answer.waitFor(client.ask("block", [props.nara.key, props.nara.name, false]));
+  const unblock = () => answer.ask("block", [props.nara.key, props.nara.name, false]);
   return (
     <Switch>
       <Match when={relation() === "deleted"}>
@@ -62,9 +57,7 @@ export const UnreachableNotice = (props: { readonly nara: NamedKey }) => {
         <div class="notice blocking">
           {texts.relations.blocked}
           {" · "}
-          <button type="button" class="link" onClick={unblock}>
-            {texts.unblock}
-          </button>
+          <LinkButton onClick={unblock}>{texts.unblock}</LinkButton>
           <Answer answer={answer} />
         </div>
       </Match>

@@ -9,7 +9,7 @@ import { usePage, useTexts } from "../../base/page-context.ts";
 import { Bar } from "../../components/controls.tsx";
 import { Face } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
-import { NamesIn, NaraName, PlainNamesIn, useNames } from "../../components/nara-name.tsx";
+import { NamesIn, NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
 import { Rows } from "../../components/part.tsx";
 import "./neighbours.css";
 
@@ -68,7 +68,7 @@ export const Clout = () => {
 /** One nara on the ladder. It opens to show the reasons of my nara. */
 const Step = (props: { readonly step: CloutStep; readonly highest: number }) => {
   const { client } = usePage();
-  const { shownName } = useNames();
+  const { shownName } = usePage().names;
   const texts = useTexts("clout");
   /** The points that the listed changes do not explain. */
   const rest = (): number =>

@@ -6,8 +6,8 @@ import {
   createMemo,
   createSignal,
   For,
-  type JSX,
   on,
+  type ParentProps,
   Show,
 } from "solid-js";
 import { hasWords } from "../../../nara/codec/written-text.ts";
@@ -20,7 +20,7 @@ import { Link } from "../../base/navigation.tsx";
 import { asNeighbour, sortNeighbours } from "../../base/neighbour-list.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature.tsx";
-import { Page } from "../../components/layout.tsx";
+import { Page, PageSection } from "../../components/layout.tsx";
 import { FriendOrNaraName } from "../../components/nara-name.tsx";
 import { Rows } from "../../components/part.tsx";
 import { Requests } from "../friends/requests.tsx";
@@ -85,10 +85,10 @@ export const Neighbours = () => {
       </div>
       <Requests requests={view.friends.requests} />
       <Show when={ofKind("friend").length > 0}>
-        <Section {...useTexts("friendship").friends}>
+        <PageSection {...useTexts("friendship").friends}>
           <Cards neighbours={ofKind("friend")} />
           <InviteButton />
-        </Section>
+        </PageSection>
       </Show>
       <Show
         when={view.plaza.state !== "open" && view.neighbours.length === view.friends.all.length}
@@ -100,34 +100,22 @@ export const Neighbours = () => {
           !found().some(({ name }) => names.isPerson(name)) && words() === "" && !isCutOff(view)
         }
       >
-        <Section {...texts.kinds.person} help={texts.noPeople}>
+        <PageSection {...texts.kinds.person} help={texts.noPeople}>
           <InviteButton />
-        </Section>
+        </PageSection>
       </Show>
       <For each={["person", "unknown", "resident"] as const}>
         {(kind) => (
           <Show when={ofKind(kind).length > 0}>
-            <Section {...texts.kinds[kind]}>
+            <PageSection {...texts.kinds[kind]}>
               <Cards neighbours={ofKind(kind)} />
-            </Section>
+            </PageSection>
           </Show>
         )}
       </For>
     </Page>
   );
 };
-
-const Section = (props: {
-  readonly title: string;
-  readonly help: string;
-  readonly children: JSX.Element;
-}) => (
-  <section aria-label={props.title}>
-    <h2>{props.title}</h2>
-    <p class="help">{props.help}</p>
-    {props.children}
-  </section>
-);
 
 const Cards = (props: { readonly neighbours: readonly NeighbourView[] }) => {
   const { view } = usePage().client;
@@ -155,11 +143,10 @@ const Cards = (props: { readonly neighbours: readonly NeighbourView[] }) => {
   );
 };
 
-interface CardProps {
+interface CardProps extends ParentProps {
   readonly looks: CreatureLooks & { readonly name: string };
   readonly friend?: FriendView | undefined;
   readonly isAwake?: boolean;
-  readonly children?: JSX.Element;
 }
 
 const Card = (props: CardProps) => (
@@ -181,13 +168,16 @@ const LastVisit = () => {
   return (
     <Show when={lastVisit()}>
       {(visit) => (
-        <Section title={texts.lastVisit(timeAgo(now(), visit().endedAtMs))} help={texts.wereOnline}>
+        <PageSection
+          title={texts.lastVisit(timeAgo(now(), visit().endedAtMs))}
+          help={texts.wereOnline}
+        >
           <ul class="neighbour-cards">
             <Rows each={names.peopleFirst(visit().neighbours.filter(({ isOnline }) => isOnline))}>
               {(one) => <Card looks={one} />}
             </Rows>
           </ul>
-        </Section>
+        </PageSection>
       )}
     </Show>
   );

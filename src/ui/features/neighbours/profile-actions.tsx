@@ -4,6 +4,7 @@ import { createSignal, Show } from "solid-js";
 import type { Outcome } from "../../../nara/base/outcome.ts";
 import type { FriendView, NeighbourView } from "../../../nara/view/view.ts";
 import { hasServer } from "../../../worker/base/own-server.ts";
+import { teaseResult, waveResult } from "../../base/action-results.ts";
 import { addressOfFrame } from "../../base/embedding.ts";
 import { relationTo, subjectOf, useFriendName } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
@@ -11,10 +12,10 @@ import { usePage, useTexts } from "../../base/page-context.ts";
 import { withJoke } from "../../base/spoken-lines.ts";
 import { minutesUntil } from "../../base/time.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
+import { Confirmation } from "../../components/controls.tsx";
 import { MailTrouble, markOthersRead } from "../../components/friend-mail.tsx";
 import { hiddenWords } from "../../components/nara-name.tsx";
 import { BlockButton, ReportProfileLink } from "../moderation/moderation.tsx";
-import { teaseResult, waveResult } from "./deed-results.ts";
 
 interface DeedsProps {
   readonly name: string;
@@ -34,9 +35,8 @@ export const Deeds = (props: DeedsProps) => {
   const answer = createAnswer();
   const wave = async (): Promise<void> => {
     const { name } = props;
-    const sent = await answer.send(
-      () => client.ask("wave", [name]),
-      (result) => waveResult(results, result, name),
+    const sent = await answer.sendCommand("wave", [name], (result) =>
+      waveResult(results, result, name),
     );
     if (sent?.isKept) props.onReceived();
   };
@@ -45,9 +45,8 @@ export const Deeds = (props: DeedsProps) => {
   const tease = async (): Promise<void> => {
     if (mustWait()) return;
     const { name } = props;
-    const sent = await answer.send(
-      () => client.ask("tease", [name]),
-      (result) => teaseResult(results, jokes, result, name),
+    const sent = await answer.sendCommand("tease", [name], (result) =>
+      teaseResult(results, jokes, result, name),
     );
     if (sent?.isKept) props.onReceived();
   };
@@ -86,7 +85,6 @@ interface FriendDeedsProps {
 
 /** All of this is mail, so the friend may be asleep. */
 export const FriendDeeds = (props: FriendDeedsProps) => {
-  const { client } = usePage();
   const friendName = useFriendName();
   const texts = useTexts("friendship");
   const profile = useTexts("profile");
@@ -99,14 +97,11 @@ export const FriendDeeds = (props: FriendDeedsProps) => {
 
   const greet = async (type: "wave" | "tease"): Promise<void> => {
     const { key, name } = props.friend;
-    const sent = await answer.send(
-      () => client.ask("greetFriend", [key, type]),
-      ({ text }) => {
-        const joke = withJoke(jokes, { action: type, detail: text });
-        const done = type === "wave" ? results.waved(name) : results.whispered(joke, name);
-        return props.isAwake ? done : `${done} ${texts.isAsleep}`;
-      },
-    );
+    const sent = await answer.sendCommand("greetFriend", [key, type], ({ text }) => {
+      const joke = withJoke(jokes, { action: type, detail: text });
+      const done = type === "wave" ? results.waved(name) : results.whispered(joke, name);
+      return props.isAwake ? done : `${done} ${texts.isAsleep}`;
+    });
     if (sent !== undefined) props.onGreeted();
   };
   const gameNote = (): string => {
@@ -146,7 +141,6 @@ export const BlockAndRemove = (props: {
   const { client } = usePage();
   const friendName = useFriendName();
   const texts = useTexts("friendship");
-  const common = useTexts("common");
   const answer = createAnswer();
   const [isConfirming, setConfirming] = createSignal(false);
   let section!: HTMLDivElement;
@@ -157,10 +151,7 @@ export const BlockAndRemove = (props: {
   };
   const remove = (): void => {
     stopConfirming();
-    void answer.send(
-      () => client.ask("removeFriend", [props.nara.publicKey]),
-      () => texts.removed,
-    );
+    void answer.sendCommand("removeFriend", [props.nara.publicKey], () => texts.removed);
   };
   const RemoveButton = () => (
     <button
@@ -189,19 +180,13 @@ export const BlockAndRemove = (props: {
         </BlockButton>
       </Show>
       <Show when={isConfirming()}>
-        <div class="found" ref={(box) => queueMicrotask(() => box.scrollIntoView(false))}>
-          <p role="alert">
-            {texts.removeWarning(props.friend ? friendName(props.friend) : props.nara.name)}
-          </p>
-          <div class="buttons">
-            <button type="button" onClick={stopConfirming}>
-              {common.cancel}
-            </button>
-            <button type="button" class="danger" onClick={remove}>
-              {texts.confirmRemove}
-            </button>
-          </div>
-        </div>
+        <Confirmation
+          warning={texts.removeWarning(props.friend ? friendName(props.friend) : props.nara.name)}
+          action={texts.confirmRemove}
+          block="end"
+          onConfirm={remove}
+          onCancel={stopConfirming}
+        />
       </Show>
       <Answer answer={answer} />
     </div>
@@ -232,14 +217,9 @@ export const StrangerActions = (props: StrangerActionsProps) => {
   // One button does both, so that it keeps the focus.
   const askOrWithdraw = () => {
     const code = ownRequest()?.code;
-    if (code !== undefined)
-      return answer.send(
-        () => client.ask("dismissInvitation", [code]),
-        () => "",
-      );
-    return answer.send(
-      () => client.ask("askToBeFriends", [props.nara.name]),
-      () => (props.isHere ? texts.asked : texts.askedWhileAway(props.nara.name)),
+    if (code !== undefined) return answer.sendCommand("dismissInvitation", [code], () => "");
+    return answer.sendCommand("askToBeFriends", [props.nara.name], () =>
+      props.isHere ? texts.asked : texts.askedWhileAway(props.nara.name),
     );
   };
 

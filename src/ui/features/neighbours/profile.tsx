@@ -1,6 +1,6 @@
 /** The sheet about one nara: who it is, what I can do with it, and what we share. */
 
-import { createResource, For, type JSX, Match, Show, Switch } from "solid-js";
+import { createResource, For, Match, type ParentProps, Show, Switch } from "solid-js";
 import { buzzLevel } from "../../../locales/formats.ts";
 import type { EmbeddedNara, FriendView } from "../../../nara/view/view.ts";
 import { hasServer } from "../../../worker/base/own-server.ts";
@@ -242,7 +242,7 @@ export const Profile = (props: { readonly subject: string }) => {
 const askEveryMs = 15_000;
 
 /** The style hides it while it has no line. */
-const Section = (props: { readonly title: string; readonly children: JSX.Element }) => (
+const Section = (props: ParentProps<{ readonly title: string }>) => (
   <section class="about-nara" aria-label={props.title}>
     <h3>{props.title}</h3>
     {props.children}
@@ -278,13 +278,7 @@ const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean
     const souvenirs = souvenirsOf(album.souvenirs(), view.me.id);
     return sharedMemories(texts, props.name, known, souvenirs, now());
   };
-  return (
-    <Section title={texts.youTwo}>
-      <ul class="life-facts">
-        <For each={lines()}>{(line) => <li>{line}</li>}</For>
-      </ul>
-    </Section>
-  );
+  return <SharedFacts lines={lines()} />;
 };
 
 /** From the history on the device, so it lasts across visits. */
@@ -303,14 +297,16 @@ const YouTwoFriends = (props: { readonly friend: FriendView }) => {
       ...(lastResult ? [texts.score(score)] : []),
     ];
   };
-  return (
-    <Section title={useTexts("profile").youTwo}>
-      <ul class="life-facts">
-        <For each={lines()}>{(line) => <li>{line}</li>}</For>
-      </ul>
-    </Section>
-  );
+  return <SharedFacts lines={lines()} />;
 };
+
+const SharedFacts = (props: { readonly lines: readonly string[] }) => (
+  <Section title={useTexts("profile").youTwo}>
+    <ul class="life-facts">
+      <For each={props.lines}>{(line) => <li>{line}</li>}</For>
+    </ul>
+  </Section>
+);
 
 const ItsLife = (props: { readonly name: string }) => {
   const texts = useTexts("life");

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { profile as texts } from "../../../locales/en/neighbours.ts";
 import { profile as spanish } from "../../../locales/es/neighbours.ts";
+import { gameWith } from "../../base/action-results.ts";
 import { sampleView } from "../../testing/sample-view.ts";
-import { gameWith } from "../game/game-result.ts";
 import { gameSouvenir, postcardSouvenir } from "../post/souvenir.ts";
 import { sharedMemories } from "./shared-memories.ts";
 

@@ -1,9 +1,10 @@
 /** Whether the note is safe and fits, and the protection of text that is not saved yet. */
 
-import { createEffect, createMemo, on, onCleanup } from "solid-js";
+import { createEffect, createMemo, on } from "solid-js";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { StashView } from "../../../nara/view/view.ts";
 import type { NoteDraft, PageContext } from "../../base/page-context.ts";
+import { listen } from "../../base/scoped.ts";
 
 type NoteState = Pick<StashView, "savedAtMs" | "isSearching" | "confidants" | "wanted">;
 
@@ -69,11 +70,9 @@ export function guardNote(page: NotePage): void {
   );
   createEffect(on(ownerId, () => setDraft(undefined)));
 
-  const askBeforeClosing = (event: Event): void => event.preventDefault();
   createEffect(() => {
     // A soul that was deleted from the storage would be lost in the same way.
     if (!wouldLoseText(page) && client.storage() !== "cleared") return;
-    window.addEventListener("beforeunload", askBeforeClosing);
-    onCleanup(() => window.removeEventListener("beforeunload", askBeforeClosing));
+    listen(window, "beforeunload", (event) => event.preventDefault());
   });
 }

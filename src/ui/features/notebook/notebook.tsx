@@ -55,7 +55,7 @@ export const Notebook = () => {
     await read();
     if (answer.busy() || excess() > 0) return;
     sentText = shownText();
-    const result = await answer.waitFor(client.ask("writeNote", [sentText]));
+    const result = await answer.ask("writeNote", [sentText]);
     // The notebook may be closed by now, and then nothing else would remove the saved draft.
     await read();
     if (result.ok && !isChanged()) answer.show(texts.saved);

@@ -10,6 +10,7 @@ import {
   isBlank,
 } from "../../../nara/codec/written-text.ts";
 import { postcardLimit } from "../../../worker/protocol.ts";
+import { listen } from "../../base/scoped.ts";
 
 /** Characters, as the nara counts them. */
 export const lengthOf = (message: string): number => charactersOf(cleanText(message)).length;
@@ -59,10 +60,7 @@ export const createJustFocused = (page: Window): Accessor<boolean> => {
     timer = page.setTimeout(() => setJustFocused(false), pauseMs);
   };
   pause();
-  page.addEventListener("focus", pause);
-  onCleanup(() => {
-    page.removeEventListener("focus", pause);
-    page.clearTimeout(timer);
-  });
+  listen(page, "focus", pause);
+  onCleanup(() => page.clearTimeout(timer));
   return isJustFocused;
 };

@@ -1,7 +1,6 @@
 /** The page Post: letters first, then postcards to write, follow and look at. And a sheet with one postcard. */
-
 import { useLocation } from "@solidjs/router";
-import { createEffect, createMemo, type JSX, on, onMount, Show } from "solid-js";
+import { createEffect, createMemo, type JSX, on, onMount, type ParentProps, Show } from "solid-js";
 import { cutText, type TextLimit } from "../../../nara/codec/written-text.ts";
 import type { FriendView, PostcardUnderWay } from "../../../nara/view/view.ts";
 import type { QueuedPostcard } from "../../../worker/protocol.ts";
@@ -10,14 +9,13 @@ import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Face } from "../../components/creature.tsx";
-import { Dialog, Page } from "../../components/layout.tsx";
+import { Dialog, Page, PageSection } from "../../components/layout.tsx";
 import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
 import { Rows } from "../../components/part.tsx";
 import { travelStatus } from "./journey.ts";
 import { isDeliveryError } from "./letters/letter-display.ts";
 import { byLatestLetter, UnreadCount } from "./letters/unread-letters.tsx";
-import { CarriedPostcard, ReturnedPostcard } from "./postcard.tsx";
-import { PostcardForm } from "./postcard-form.tsx";
+import { CarriedPostcard, PostcardForm, ReturnedPostcard } from "./postcard.tsx";
 import { postcardOf, returnedCards, souvenirsOf, useAlbum } from "./souvenir.ts";
 import "./post.css";
 
@@ -30,9 +28,9 @@ export const Post = () => {
   const { pages } = useTexts("firstScreen");
   return (
     <Page class="postcards" title={pages.post}>
-      <Section title={useTexts("letters").title}>
+      <PageSection title={useTexts("letters").title}>
         <LetterList />
-      </Section>
+      </PageSection>
       <Postcards />
     </Page>
   );
@@ -83,13 +81,13 @@ const Postcards = () => {
       </Show>
       <PostcardForm />
       <Show when={client.view.outbox.length > 0}>
-        <Section title={texts.underWayTitle}>
+        <PageSection title={texts.underWayTitle}>
           <ul class="travellers">
             <Rows each={client.view.outbox}>{(kept) => <Kept kept={kept} />}</Rows>
           </ul>
-        </Section>
+        </PageSection>
       </Show>
-      <Section title={texts.returnedTitle}>
+      <PageSection title={texts.returnedTitle}>
         <p class="help">
           {texts.keptInAlbum((words) => (
             <Link view="album">{words}</Link>
@@ -105,13 +103,13 @@ const Postcards = () => {
             )}
           </Rows>
         </ul>
-      </Section>
+      </PageSection>
       <Show when={otherCarried().length > 0}>
-        <Section title={texts.carriedTitle}>
+        <PageSection title={texts.carriedTitle}>
           <ul class="travellers">
             <Rows each={otherCarried()}>{(card) => <CarriedPostcard card={card} />}</Rows>
           </ul>
-        </Section>
+        </PageSection>
       </Show>
     </section>
   );
@@ -152,13 +150,6 @@ export const Postcard = (props: { readonly id: string }) => {
   );
 };
 
-const Section = (props: { readonly title: string; readonly children: JSX.Element }) => (
-  <section aria-label={props.title}>
-    <h2>{props.title}</h2>
-    {props.children}
-  </section>
-);
-
 const Kept = (props: { readonly kept: QueuedPostcard }) => {
   const { client } = usePage();
   const texts = useTexts("postcards");
@@ -172,8 +163,7 @@ const Kept = (props: { readonly kept: QueuedPostcard }) => {
       travelling: texts.sending,
       failed: props.kept.refusal ?? texts.notBack,
     })[props.kept.state];
-  const ask = (name: "queuePostcard" | "discardPostcard") => () =>
-    void answer.waitFor(client.ask(name, [message]));
+  const ask = (name: "queuePostcard" | "discardPostcard") => () => void answer.ask(name, [message]);
   const buttons = (
     <Show when={!isTravelling()}>
       <p class="buttons">
@@ -217,11 +207,9 @@ const UnderWay = (props: { readonly card: PostcardUnderWay }) => {
   );
 };
 
-const Traveller = (props: {
-  readonly message: string;
-  readonly buttons?: JSX.Element;
-  readonly children: JSX.Element;
-}) => (
+const Traveller = (
+  props: ParentProps<{ readonly message: string; readonly buttons?: JSX.Element }>,
+) => (
   <li class="traveller">
     <div>
       <p class="traveller-message" dir="auto">
@@ -262,11 +250,10 @@ const LetterList = () => {
 };
 
 const PenFriend = (props: { readonly friend: FriendView }) => {
-  const { now } = usePage();
+  const { client, now } = usePage();
   const friendName = useFriendName();
   const texts = useTexts("letters");
   const { timeAgo } = useTexts("common");
-  const { view } = usePage().client;
   const { relations } = useTexts("friendship");
   const unread = (): number => (props.friend.isBlocked ? 0 : props.friend.unreadLetters);
   const error = (): string | undefined => {
@@ -276,7 +263,7 @@ const PenFriend = (props: { readonly friend: FriendView }) => {
   /** Stands in for the preview. An unopened letter has none, because it is still sealed. */
   const note = (): string | undefined => {
     const { lastLetter, unreadLetters } = props.friend;
-    const relation = relationTo(view, props.friend.key);
+    const relation = relationTo(client.view, props.friend.key);
     if (relation === "blocked" || relation === "deleted") return relations[relation];
     if (unreadLetters > 0) return texts.unopened(unreadLetters);
     return lastLetter === null ? texts.writeFirst : error();

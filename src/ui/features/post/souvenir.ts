@@ -16,6 +16,7 @@ import type {
 } from "../../../nara/view/view.ts";
 import type { NaraView } from "../../../nara/view/view-parts.ts";
 import { handIcons } from "../../../worker/protocol.ts";
+import { gameWith, handOf } from "../../base/action-results.ts";
 import {
   type Activity,
   type ActivityOf,
@@ -24,7 +25,6 @@ import {
 } from "../../base/activity.ts";
 import { askNara } from "../../base/ask-nara.ts";
 import { usePage } from "../../base/page-context.ts";
-import { gameWith, handOf } from "../game/game-result.ts";
 import { answeredCardId, firstCharacter } from "./journey.ts";
 
 export type { Souvenir };

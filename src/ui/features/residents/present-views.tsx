@@ -7,7 +7,7 @@ import type {
   StoryPart,
 } from "../../../nara/services/acquaintances/acquaintances.ts";
 import { usePage } from "../../base/page-context.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
+import { createAnswer, Refusal } from "../../components/answer.tsx";
 import { Face } from "../../components/creature.tsx";
 import { PresentPicture } from "./present-pictures.tsx";
 import "./presents.css";
@@ -163,7 +163,7 @@ const Parcel = (props: ParcelProps) => {
     client.view.neighbours.find(({ character }) => character === id)?.name ?? "";
   const open = async (present: Present): Promise<void> => {
     if (answer.busy()) return;
-    const saved = await answer.waitFor(client.ask("openPresent", [present.giver.id]));
+    const saved = await answer.ask("openPresent", [present.giver.id]);
     if (saved.ok) props.onOpen(present);
   };
   return (
@@ -174,9 +174,7 @@ const Parcel = (props: ParcelProps) => {
           <div>
             <p>{presents.atDoor(<b translate="no">{present().giver.name}</b>)}</p>
             <p class="help">{stories[present().giver.id][present().part].teaser}</p>
-            <Show when={answer.refused()}>
-              <Answer answer={answer} />
-            </Show>
+            <Refusal answer={answer} />
           </div>
           <button type="button" class="primary" onClick={() => open(present())}>
             {presents.open}

@@ -7,7 +7,7 @@ import type { Language } from "../../../locales/languages.ts";
 import { shownOnline } from "../../base/connection-status.ts";
 import { usePage } from "../../base/page-context.ts";
 import { createPageInSight } from "../../base/page-visibility.ts";
-import { onDemand } from "../../components/on-demand.tsx";
+import { onDemand } from "../../components/part.tsx";
 import type { StoryTexts } from "./present-views.tsx";
 
 const storyLoaders: Readonly<Record<Language, () => Promise<StoryTexts>>> = {

@@ -175,15 +175,8 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
     react(stage, players, target, "gotStamp", { atMs: arrivalMs, lastsMs: 2900 });
   },
 
-  "postcard-home"(
-    stage,
-    [
-      {
-        card: { hops: route, message: words },
-      },
-    ],
-    { me, spoken, shownName },
-  ) {
+  "postcard-home"(stage, [news], { me, spoken, shownName }) {
+    const { hops: route, message: words } = news.card;
     const mine = stage.body(me);
     if (mine === undefined) return;
     const names = [me, ...route.map(({ nara }) => nara).filter((name) => name !== me), me];
@@ -198,16 +191,9 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
   },
 
   /** The postcard comes from its writer, and lands at my nara, which reads it and puts its stamp on it. */
-  "postcard-carried"(
-    stage,
-    [
-      {
-        actor,
-        card: { hops: route, message: words, from },
-      },
-    ],
-    { me, spoken, shownName },
-  ) {
+  "postcard-carried"(stage, [news], { me, spoken, shownName }) {
+    const { actor } = news;
+    const { hops: route, message: words, from } = news.card;
     const mine = stage.body(me);
     if (mine === undefined) return;
     const others = route.map(({ nara }) => nara).filter((name) => name !== me && name !== actor);

@@ -53,18 +53,13 @@ export const replyTo = (
 };
 
 /** Keeps a reply that was sent, so that its button says "Sent" until other news is shown. */
-export interface ReplyOffer {
-  /** @param possible what the person could reply now */
-  replyFor(news: News | undefined, possible: Reply | undefined): Reply | undefined;
-  markSent(): void;
-}
-
-export const createReplyOffer = (): ReplyOffer => {
+export const createReplyOffer = () => {
   let shownNews: News | undefined;
   let offered: Reply | undefined;
   let isSent = false;
   return {
-    replyFor(news, possible) {
+    /** @param possible what the person could reply now */
+    replyFor(news: News | undefined, possible: Reply | undefined): Reply | undefined {
       if (news !== shownNews) isSent = false;
       shownNews = news;
       if (!isSent) offered = possible;

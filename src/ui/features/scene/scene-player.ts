@@ -2,12 +2,14 @@
  * Plays the news of my nara, one scene after the other, and keeps the list of those who stand on the stage.
  * The first screen and villages use it (docs/explanation/living-scene.md).
  */
+
 import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
 import type { NeighbourView } from "../../../nara/view/view.ts";
 import { type Activity, listActivities } from "../../base/activity.ts";
 import { shownOnline } from "../../base/connection-status.ts";
 import { isBlockedName } from "../../base/friend-names.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { listen } from "../../base/scoped.ts";
 import { withJoke } from "../../base/spoken-lines.ts";
 import { play, playFarAway } from "./plays.ts";
 import { createSceneQueue, outdatedAfterMs } from "./scene-queue.ts";
@@ -205,11 +207,8 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     // Inside an effect, neighbours that come to the stage would not be drawn before the scene begins.
     queueMicrotask(continueQueue);
   });
-  document.addEventListener("visibilitychange", continueQueue);
-  onCleanup(() => {
-    end();
-    document.removeEventListener("visibilitychange", continueQueue);
-  });
+  listen(document, "visibilitychange", continueQueue);
+  onCleanup(end);
 
   return {
     /** Sorted by place, because browsers restart the animations of an element that moves in the DOM. */

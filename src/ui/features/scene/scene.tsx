@@ -2,24 +2,17 @@
  * Plays on the first screen what happens among the naras (docs/explanation/living-scene.md): neighbours
  * on the hill, the scenes, and the sentence that says what is happening.
  */
-import {
-  createEffect,
-  createMemo,
-  createSignal,
-  For,
-  Match,
-  onCleanup,
-  Show,
-  Switch,
-} from "solid-js";
+
+import { createEffect, createMemo, createSignal, For, Match, Show, Switch } from "solid-js";
 import { type Mood, temperOf } from "../../../shared/creature/face.ts";
 import { listActivities } from "../../base/activity.ts";
 import { shownOnline } from "../../base/connection-status.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { runAfter } from "../../base/scoped.ts";
 import { dayOf } from "../../base/time.ts";
 import { Creature } from "../../components/creature.tsx";
-import { NaraName, useNames } from "../../components/nara-name.tsx";
+import { NaraName } from "../../components/nara-name.tsx";
 import { byLatestLetter } from "../post/letters/unread-letters.tsx";
 import { drawGarden, gardenOf, visitGarden } from "./garden.ts";
 import {
@@ -56,7 +49,7 @@ interface SceneProps {
 
 export const Scene = (props: SceneProps) => {
   const { absence, client, flags, now, recentLines } = usePage();
-  const { isPerson, peopleFirst, shownName } = useNames();
+  const { isPerson, peopleFirst, shownName } = usePage().names;
   const texts = useTexts("scene");
   const { spoken } = texts;
   const { view } = client;
@@ -222,10 +215,9 @@ interface HintProps {
  * is.
  */
 const Hint = (props: HintProps) => {
-  const { client, flags, now } = usePage();
+  const { client, flags, now, values } = usePage();
   const texts = useTexts("scene");
   const day = createMemo(() => dayOf(now()));
-  const { values } = usePage();
   const isStored = (): boolean => client.storage() === "working";
   createEffect(() => {
     if (isStored()) void visitGarden(client, values, client.view.me.id, day());
@@ -241,15 +233,11 @@ const Hint = (props: HintProps) => {
     const names = ["invitation", "plant", "trend"] as const;
     return names.find((name) => isDue[name] && !past().includes(name));
   });
-  const after = (ms: number, task: () => void): void => {
-    const timer = window.setTimeout(task, ms);
-    onCleanup(() => window.clearTimeout(timer));
-  };
-  after(readAfterMs, () => flags.set("introduced", true));
+  runAfter(readAfterMs, () => flags.set("introduced", true));
   createEffect(() => {
     const name = hint();
     if (name === undefined) return;
-    after(hintLastsMs[name], () => {
+    runAfter(hintLastsMs[name], () => {
       setPast([...past(), name]);
       // Nobody has read it in a hidden page, so the next visit shows it again.
       if (name === "trend") flags.set("trend-explained", !document.hidden);

@@ -1,10 +1,11 @@
 /** The sentence under the name of my nara: what is happening, or what happened to my nara last. */
 
-import { createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, on, Show } from "solid-js";
 import { subjectOf } from "../../base/friend-names.ts";
 import { isNotableOwnIdea } from "../../base/names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { runAfter } from "../../base/scoped.ts";
 import { minutesUntil } from "../../base/time.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { NamesIn } from "../../components/nara-name.tsx";
@@ -34,18 +35,14 @@ export const Sentence = (props: SentenceProps) => {
   const [isLongOver, setLongOver] = createSignal(false);
   /** The scene that has shown its ending. */
   const [ended, setEnded] = createSignal<readonly News[]>();
-  const after = (ms: number, task: () => void): void => {
-    const timer = window.setTimeout(task, ms);
-    onCleanup(() => window.clearTimeout(timer));
-  };
   createEffect(
     on(
       () => props.played,
       (played) => {
         setLongOver(false);
-        after(aboutOthersMs, () => setLongOver(true));
+        runAfter(aboutOthersMs, () => setLongOver(true));
         const openingMs = played[0] && sceneOf(played[0]).openingMs;
-        if (openingMs !== undefined) after(openingMs, () => setEnded(played));
+        if (openingMs !== undefined) runAfter(openingMs, () => setEnded(played));
       },
     ),
   );
@@ -157,8 +154,8 @@ const ReplyButton = (props: ReplyButtonProps) => {
     if (isSent()) return;
     setClicked(true);
     props.onSend();
-    if (friendKey === undefined) void answer.waitFor(client.ask(kind, [name]));
-    else void answer.waitFor(client.ask("greetFriend", [friendKey, kind]));
+    if (friendKey === undefined) void answer.ask(kind, [name]);
+    else void answer.ask("greetFriend", [friendKey, kind]);
   };
   return (
     <>

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { type Bubble, type BubbleRequest, bottomOf, placeBubble } from "./stage.ts";
+import { type Bubble, bottomOf, placeBubble } from "./stage.ts";
 
 const between = (min: number, max: number) => fc.integer({ min, max });
-const request: fc.Arbitrary<BubbleRequest> = fc.record({
+const request: fc.Arbitrary<Bubble> = fc.record({
   left: between(0, 400),
   width: between(20, 500),
   height: between(15, 200),

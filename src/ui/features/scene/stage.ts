@@ -41,33 +41,7 @@ export interface OpenPostcard {
   readonly stamp: string;
 }
 
-export interface Stage {
-  /** Pixels. */
-  readonly width: number;
-  /** A distance on the first screen, made smaller for a small stage. */
-  scaled(pixels: number): number;
-  /** The body of a nara; undefined if it is not on the hill. */
-  body(name: string): HTMLElement | undefined;
-  centreOf(body: Element): Point;
-  /** Moves a body. Its shadow and name follow `translate`, but do not turn. Afterwards, it is as before. */
-  move(body: Element, frames: Keyframe[], timing: Timing): void;
-  /** The creature in a body shows a mood. */
-  feel(body: Element, mood: Mood, timing: Timing): void;
-  /** From this time on, the creature in a body looks at a point. */
-  look(body: Element, at: Point, atMs: number): void;
-  /** Adds a thing that is only there for a part of the scene. */
-  add(kind: ThingKind, text: string, frames: Keyframe[], timing: Timing): void;
-  /** Shows words above a body, in a bubble that points at it. All others look at it. @param at where the body is at that time; its place by default */
-  say(body: HTMLElement, words: string | undefined, timing: Timing, at?: Point): void;
-  /** A postcard rises from the body of its reader, and is large enough to read. */
-  openPostcard(reader: HTMLElement, card: OpenPostcard, timing: Timing): void;
-  /** Pauses the animations, and shows one frame at each of these times. This saves the battery. */
-  showOnlyAt(timesMs: readonly number[]): void;
-  /** Removes everything that belongs to this scene. */
-  end(): void;
-  /** Turns the light of the nearest house on or off. */
-  setLight(near: Point, isLit: boolean): void;
-}
+export type Stage = ReturnType<typeof createStage>;
 
 export interface StageOptions {
   /** The whole scene. It must be positioned. */
@@ -96,7 +70,7 @@ export const createStage = ({
   isReducedMotion,
   body,
   neverCovered,
-}: StageOptions): Stage => {
+}: StageOptions) => {
   const scaled = (pixels: number): number => pixels * Math.min(1, area.clientHeight / fullHeight);
   const animations: Animation[] = [];
   const timers: number[] = [];
@@ -121,7 +95,7 @@ export const createStage = ({
     timers.push(window.setTimeout(task, isReducedMotion ? 0 : atMs));
   };
 
-  const look: Stage["look"] = (element, { x, y }, atMs) => {
+  const look = (element: Element, { x, y }: Point, atMs: number): void => {
     moved.add(element);
     later(atMs, () => {
       const corner = area.getBoundingClientRect();
@@ -176,20 +150,27 @@ export const createStage = ({
   };
 
   return {
+    /** Pixels. */
     width: area.clientWidth,
+    /** A distance on the first screen, made smaller for a small stage. */
     scaled,
+    /** The body of a nara; undefined if it is not on the hill. */
     body,
     centreOf,
-    move(element, frames, timing) {
+    /** Moves a body. Its shadow and name follow `translate`, but do not turn. Afterwards, it is as before. */
+    move(element: Element, frames: Keyframe[], timing: Timing) {
       const isPose = frames.some(({ transform }) => transform !== undefined);
       animate((isPose && element.querySelector(".body")) || element, frames, timing);
     },
-    feel(element, mood, { atMs, lastsMs }) {
+    /** The creature in a body shows a mood. */
+    feel(element: Element, mood: Mood, { atMs, lastsMs }: Timing) {
       later(atMs, () => creatures.in(element)?.feel(mood, isReducedMotion ? undefined : lastsMs));
       moved.add(element);
     },
+    /** From this time on, the creature in a body looks at a point. */
     look,
-    add(kind, text, frames, timing) {
+    /** Adds a thing that is only there for a part of the scene. */
+    add(kind: ThingKind, text: string, frames: Keyframe[], timing: Timing) {
       if (isReducedMotion && kind === "flash") return;
       // A still picture shows a postcard once, where it arrives.
       if (isReducedMotion && kind === "postcard")
@@ -201,7 +182,13 @@ export const createStage = ({
       // A busy browser hides it late. Until then, it must not jump to the corner.
       animations.at(-1)?.effect?.updateTiming({ fill: "both" });
     },
-    say(speaker, words, timing, { x, y } = centreOf(speaker)) {
+    /**
+     * Shows words above a body, in a bubble that points at it. All others look at it.
+     *
+     * @param at where the body is at that time
+     */
+    say(speaker: HTMLElement, words: string | undefined, timing: Timing, at = centreOf(speaker)) {
+      const { x, y } = at;
       if (!words) return;
       for (const listener of area.querySelectorAll(".creature")) {
         if (!speaker.contains(listener)) look(listener, { x, y }, timing.atMs);
@@ -228,7 +215,9 @@ export const createStage = ({
       bubble.style.setProperty("--tail", `${placed.tail}px`);
       popUp(bubble, { x: left, y: placed.top }, timing);
     },
-    openPostcard(reader, { words, isFolded = false, caption, stamp }, timing) {
+    /** A postcard rises from the body of its reader, and is large enough to read. */
+    openPostcard(reader: HTMLElement, postcard: OpenPostcard, timing: Timing) {
+      const { words, isFolded = false, caption, stamp } = postcard;
       const card = createThing("open-postcard", words);
       card.classList.toggle("folded", isFolded);
       Object.assign(card.dataset, { caption, stamp });
@@ -237,7 +226,8 @@ export const createStage = ({
       const top = Math.max(y - reader.offsetHeight / 2 - card.offsetHeight, scaled(70));
       popUp(card, { x: left, y: top }, timing, { x: left, y: y - card.offsetHeight / 2 });
     },
-    showOnlyAt(timesMs) {
+    /** Pauses the animations, and shows one frame at each of these times. This saves the battery. */
+    showOnlyAt(timesMs: readonly number[]) {
       if (isReducedMotion) return;
       for (const animation of animations) animation.pause();
       for (const atMs of timesMs) {
@@ -246,6 +236,7 @@ export const createStage = ({
         });
       }
     },
+    /** Removes everything that belongs to this scene. */
     end() {
       for (const timer of timers) window.clearTimeout(timer);
       for (const animation of animations) animation.cancel();
@@ -255,7 +246,8 @@ export const createStage = ({
       }
       things.replaceChildren();
     },
-    setLight(near, isLit) {
+    /** Turns the light of the nearest house on or off. */
+    setLight(near: Point, isLit: boolean) {
       const [nearest] = [...document.querySelectorAll(".landscape .house")]
         .filter((house) => house.hasAttribute("data-dark") === isLit)
         .map((house) => ({ house, x: house.getBoundingClientRect().x }))
@@ -266,8 +258,8 @@ export const createStage = ({
   };
 };
 
-/** A speech bubble to place. Lengths are pixels from the top left of the stage. */
-export interface BubbleRequest {
+/** A speech bubble, whose `top` and `tail` {@link placeBubble} adjusts. Lengths are pixels from the top left of the stage. */
+export interface Bubble {
   readonly left: number;
   readonly width: number;
   /** Without the tail. */
@@ -282,9 +274,6 @@ export interface BubbleRequest {
   readonly endMs: number;
 }
 
-/** `top` and `tail` are final. */
-export type Bubble = BubbleRequest;
-
 const gap = 3;
 
 /**
@@ -292,7 +281,7 @@ const gap = 3;
  * same time. Undefined if the stage has no room: a line that is left out is better than two that cannot be read.
  */
 export function placeBubble(
-  wanted: BubbleRequest,
+  wanted: Bubble,
   placed: readonly Bubble[],
   stageHeight: number,
 ): Bubble | undefined {

@@ -1,8 +1,9 @@
 /** My nara can be squashed, stroked, carried and thrown. It answers in its own way. */
 
-import { createSignal, onCleanup, Show } from "solid-js";
+import { createEffect, createSignal, Show } from "solid-js";
 import { clamp } from "../../../shared/clamp.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { listen, runAfter } from "../../base/scoped.ts";
 import type { Point } from "./stage.ts";
 import { type Gesture, throwPath, touchAnswer } from "./touch-rules.ts";
 
@@ -46,14 +47,11 @@ export const Touch = (props: TouchProps) => {
   let hold: Hold | undefined;
   let wasMoved = false;
   let count = 0;
-  let answerTimer: number | undefined;
-  onCleanup(() => window.clearTimeout(answerTimer));
+  createEffect(() => answer() && runAfter(answerMs, () => setAnswer(undefined)));
 
   const react = (gesture: Gesture): void => {
     setAnswer({ text: touchAnswer(texts, client.view.me.personality, gesture, count) });
     count += 1;
-    window.clearTimeout(answerTimer);
-    answerTimer = window.setTimeout(() => setAnswer(undefined), answerMs);
     props.onTouch(gesture);
   };
 
@@ -140,14 +138,11 @@ export const Touch = (props: TouchProps) => {
     react("pat");
   };
 
-  const listening = new AbortController();
-  const { signal } = listening;
-  button.addEventListener("pointerdown", onDown, { signal });
-  button.addEventListener("pointermove", onMove, { signal });
-  button.addEventListener("pointerup", onUp, { signal });
-  button.addEventListener("pointercancel", onUp, { signal });
-  button.addEventListener("click", onClick, { signal });
-  onCleanup(() => listening.abort());
+  listen(button, "pointerdown", onDown);
+  listen(button, "pointermove", onMove);
+  listen(button, "pointerup", onUp);
+  listen(button, "pointercancel", onUp);
+  listen(button, "click", onClick);
 
   return (
     <p class="pat-answer" role="status">

@@ -41,7 +41,7 @@ export const ImportSoul = (props: ImportSoulProps) => {
   const inspect = async (event?: SubmitEvent): Promise<void> => {
     event?.preventDefault();
     if (entered().soul.trim() === "") return answer.show(texts.nothingChosen);
-    const result = await answer.waitFor(page.client.ask("inspectSoul", [entered()]));
+    const result = await answer.ask("inspectSoul", [entered()]);
     if (result.ok) setFound(result.value);
   };
   const readFile = async (file: File | undefined): Promise<void> => {
@@ -52,7 +52,7 @@ export const ImportSoul = (props: ImportSoulProps) => {
   };
   const restore = async (): Promise<void> => {
     page.flags.set("name-asked", true);
-    if ((await answer.waitFor(page.client.ask("importSoul", [entered()]))).ok) props.onDone?.();
+    if ((await answer.ask("importSoul", [entered()])).ok) props.onDone?.();
   };
   return (
     <form onSubmit={inspect}>
@@ -110,7 +110,7 @@ export const ImportSoul = (props: ImportSoulProps) => {
  * The body, the character and the key follow from the name, so all of them change.
  */
 export const StartOver = () => {
-  const { client, flags } = usePage();
+  const { flags } = usePage();
   const { open } = useViews();
   const texts = useTexts("name");
   const [name, setName] = createSignal("");
@@ -125,13 +125,13 @@ export const StartOver = () => {
   const preview = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     if (setTrouble(nameError(texts, name())) !== undefined) return;
-    const result = await answer.waitFor(client.ask("previewRename", [name()]));
+    const result = await answer.ask("previewRename", [name()]);
     if (result.ok) setNext(result.value);
   };
   const startOver = async (): Promise<void> => {
     // The home page shows the birth of the new body.
     flags.set("birth-shown", false);
-    const result = await answer.waitFor(client.ask("rename", [name()]));
+    const result = await answer.ask("rename", [name()]);
     if (!result.ok) return void flags.set("birth-shown", true);
     open("home");
   };
@@ -178,7 +178,7 @@ export const ReplacedNaras = (props: { readonly onDone?: () => void }) => {
   const replaced = fetchReplacedNaras(client);
   const answer = createAnswer();
   const bringBack = async (id: string): Promise<void> => {
-    if ((await answer.waitFor(client.ask("bringBackReplaced", [id]))).ok) props.onDone?.();
+    if ((await answer.ask("bringBackReplaced", [id])).ok) props.onDone?.();
   };
   return (
     <Show when={replaced()?.length}>

@@ -1,6 +1,6 @@
 /** The everyday settings, on one page. Rare steps are folded. Technical settings are under the hood. */
 import { useSearchParams } from "@solidjs/router";
-import { createEffect, createMemo, createSignal, For, on, onMount, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, For, on, Show } from "solid-js";
 import { languages } from "../../../locales/catalogue.ts";
 import type { Language } from "../../../locales/languages.ts";
 import { cleanText, excessCharacters } from "../../../nara/codec/written-text.ts";
@@ -12,6 +12,7 @@ import { useNotifications } from "../../base/notifications.ts";
 import { storeLanguage, usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, type CommandAnswer, createAnswer } from "../../components/answer.tsx";
 import {
+  Confirmation,
   createSettingChanges,
   Fold,
   Select,
@@ -243,7 +244,7 @@ const NotificationSwitch = (props: { readonly answer: CommandAnswer }) => {
 const SyncSettings = () => {
   const { client, now } = usePage();
   const texts = useTexts("sync");
-  const { timeAgo, cancel } = useTexts("common");
+  const { timeAgo } = useTexts("common");
   const answer = createAnswer();
   const [isConfirming, setConfirming] = createSignal(false);
   let section!: HTMLElement;
@@ -256,8 +257,7 @@ const SyncSettings = () => {
     if (state === "synced") return texts.synced(timeAgo(now(), Math.min(now(), syncedAtMs)));
     return texts.states[state === "off" ? "syncing" : state];
   };
-  const setEnabled = (isEnabled: boolean) =>
-    answer.waitFor(client.ask("setSyncEnabled", [isEnabled]));
+  const setEnabled = (isEnabled: boolean) => answer.ask("setSyncEnabled", [isEnabled]);
   const stopConfirming = (): void => {
     setConfirming(false);
     section.querySelector("input")?.focus();
@@ -278,21 +278,13 @@ const SyncSettings = () => {
           {status()}
         </p>
         <Show when={isConfirming()}>
-          <div class="found" ref={(box) => onMount(() => box.scrollIntoView({ block: "nearest" }))}>
-            <p role="alert">{texts.turnOffWarning}</p>
-            <div class="buttons">
-              <button type="button" onClick={stopConfirming}>
-                {cancel}
-              </button>
-              <button
-                type="button"
-                class="danger"
-                onClick={() => setEnabled(false).then(stopConfirming)}
-              >
-                {texts.turnOff}
-              </button>
-            </div>
-          </div>
+          <Confirmation
+            warning={texts.turnOffWarning}
+            action={texts.turnOff}
+            block="nearest"
+            onConfirm={() => setEnabled(false).then(stopConfirming)}
+            onCancel={stopConfirming}
+          />
         </Show>
       </div>
       <Answer answer={answer} />
@@ -316,9 +308,7 @@ const BlockedNaras = () => {
               <span translate="no">{blockedName(nara)}</span>
               <button
                 type="button"
-                onClick={() =>
-                  void answer.waitFor(client.ask("block", [nara.key, nara.name, false]))
-                }
+                onClick={() => void answer.ask("block", [nara.key, nara.name, false])}
               >
                 {texts.unblock}
                 {hiddenWords(` ${blockedName(nara)}`)}

@@ -1,4 +1,5 @@
 /** "I already have a nara": finds it by a passkey, a recovery link, another device or a backup file. */
+
 import { createResource, createSignal, Match, onCleanup, onMount, Show, Switch } from "solid-js";
 import type { Outcome } from "../../../nara/base/outcome.ts";
 import { hasServer } from "../../../worker/base/own-server.ts";
@@ -6,6 +7,7 @@ import { isEmptyNewborn } from "../../../worker/protocol.ts";
 import { addressOfFrame, followNews } from "../../base/embedding.ts";
 import { hasSecretInAddress, isKeepAddress, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { listen } from "../../base/scoped.ts";
 import { Answer, type CommandAnswer, createAnswer } from "../../components/answer.tsx";
 import { Fold, GuardedButton, TextField } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
@@ -69,8 +71,7 @@ export const SignIn = (props: SignInProps) => {
   };
   onMount(readAddress);
   // A link that is pasted into the address bar of this view does not reload the page.
-  window.addEventListener("hashchange", readAddress);
-  onCleanup(() => window.removeEventListener("hashchange", readAddress));
+  listen(window, "hashchange", readAddress);
 
   const EnterLink = () => {
     const status = createAnswer();
@@ -223,7 +224,7 @@ const ConfirmNara = ({ nara, isKeptGuest, onDone, onCancel }: ConfirmNaraProps) 
     const command = isKeptGuest ? "importSoul" : "signIn";
     flags.set("birth-shown", true);
     flags.set("name-asked", !isKeptGuest);
-    if (!(await answer.waitFor(client.ask(command, [{ soul, name }]))).ok) return;
+    if (!(await answer.ask(command, [{ soul, name }])).ok) return;
     if (isKeptGuest) letServerRemember(name);
     onDone();
   };
@@ -256,7 +257,7 @@ const ConfirmNara = ({ nara, isKeptGuest, onDone, onCancel }: ConfirmNaraProps) 
 
 /**
  * The server remembers a nara across restarts only if somebody has asked about it. The website needs this:
- * it may ask weeks later whether its guest has moved (village/village.tsx).
+ * it may ask weeks later whether its guest has moved (village/main.tsx).
  */
 function letServerRemember(name: string): void {
   const stop = followNews(addressOfFrame(name), (nara) => {

@@ -34,7 +34,7 @@ export const SignOut = () => {
   const [link] = createResource(
     () => risk() === "onlyLink",
     async () => {
-      const key = await answer.waitFor(client.ask("addLinkKey", []));
+      const key = await answer.ask("addLinkKey", []);
       return key.ok ? linkWithSecret("signIn", key.value) : undefined;
     },
   );
@@ -109,7 +109,7 @@ export const DeleteNara = () => {
           type="button"
           class="danger"
           disabled={!isConfirmed() || answer.busy()}
-          onClick={() => void answer.waitFor(client.ask("erase", []), texts.deleting)}
+          onClick={() => void answer.ask("erase", [], texts.deleting)}
         >
           {texts.button(name())}
         </button>

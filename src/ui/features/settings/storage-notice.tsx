@@ -1,5 +1,7 @@
 /** Says why the nara is not stored, and offers what helps. The states are in src/worker/storage/storage.ts. */
+
 import { createSignal, Show } from "solid-js";
+import { LinkButton } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { saveBackup } from "./backups.ts";
@@ -16,7 +18,7 @@ export const StorageNotice = () => {
   };
   const storeAgain = async (): Promise<void> => {
     page.values.storeAgain();
-    await answer.waitFor(client.ask("storeAgain", []));
+    await answer.ask("storeAgain", []);
   };
   return (
     <Show when={trouble()}>
@@ -24,17 +26,11 @@ export const StorageNotice = () => {
         <div class="notice" role="alert">
           <span>{texts[state()]}</span>{" "}
           <Show when={state() === "cleared"}>
-            <button type="button" class="link" onClick={() => void storeAgain()}>
-              {texts.storeAgain}
-            </button>{" "}
+            <LinkButton onClick={storeAgain}>{texts.storeAgain}</LinkButton>{" "}
           </Show>
-          <button type="button" class="link" onClick={() => void saveBackup(page, answer)}>
-            {texts.save}
-          </button>{" "}
+          <LinkButton onClick={() => saveBackup(page, answer)}>{texts.save}</LinkButton>{" "}
           <Show when={state() !== "cleared"}>
-            <button type="button" class="link" onClick={() => setDismissed(state())}>
-              {texts.notNow}
-            </button>
+            <LinkButton onClick={() => setDismissed(state())}>{texts.notNow}</LinkButton>
           </Show>
           <Show when={answer.text()}>
             <Answer answer={answer} />

@@ -25,7 +25,7 @@ import {
   valueText,
   voteText,
   waitText,
-} from "./opinions.ts";
+} from "./descriptions.ts";
 import { EventRow, Section, Trouble } from "./parts.tsx";
 
 const hoursAgo = { now: 0, hour: 1, sixHours: 6, day: 24, week: 7 * 24 };
@@ -188,7 +188,7 @@ const Ballot = (props: { readonly chain: readonly CheckpointView[] }) => {
         <button
           type="button"
           disabled={answer.busy() || isOpen() || minutesLeft(nextVoteAtMs(props.chain)) > 0}
-          onClick={() => answer.waitFor(client.ask("proposeCheckpoint", []))}
+          onClick={() => answer.ask("proposeCheckpoint", [])}
         >
           {texts.ask}
         </button>

@@ -14,10 +14,7 @@ export type MemoryFilter = Pick<MemoryQuery, "kinds" | "name" | "words">;
 /** The most events that a host sends in one answer (src/nara/services/recall/recall.ts). */
 const pageLength = 500;
 
-export const createMemorySearch = (
-  askForPage: (query: MemoryQuery) => Promise<Outcome<MemoryPage>>,
-  filter: MemoryFilter,
-) => {
+export const createMemorySearch = (askForPage: AskForPage, filter: MemoryFilter) => {
   const entries: TimelineEntry[] = [];
   const [loaded, setLoaded] = createSignal(0);
   const [total, setTotal] = createSignal<number>();

@@ -14,7 +14,7 @@ import {
 import type { EventView } from "../../../nara/view/view.ts";
 import { askNara } from "../../base/ask-nara.ts";
 import { isNotableOwnIdea } from "../../base/names.ts";
-import { Link } from "../../base/navigation.tsx";
+import { Link, LinkButton } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { withJoke } from "../../base/spoken-lines.ts";
 import { Fold } from "../../components/controls.tsx";
@@ -23,7 +23,7 @@ import { Dialog } from "../../components/layout.tsx";
 import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
 import { Part } from "../../components/part.tsx";
 import { Time } from "../../components/time.tsx";
-import { arrivalText, proofText } from "./descriptions.ts";
+import { arrivalText, proofText, valueText } from "./descriptions.ts";
 import {
   askWithJokes,
   createMemorySearch,
@@ -31,7 +31,6 @@ import {
   possibleRows,
   visibleRows,
 } from "./event-list-state.ts";
-import { valueText } from "./opinions.ts";
 import { EventRow, Trouble } from "./parts.tsx";
 
 /** The search starts when nothing was typed for this long. */
@@ -116,9 +115,7 @@ export const EventList = (props: { readonly name: string }) => {
         <p class="help">
           <span role="status">{search().trouble() ?? status()}</span>{" "}
           <Show when={newest() !== search().newest || search().trouble()}>
-            <button type="button" class="link" onClick={() => searchAgain()}>
-              {texts.refresh}
-            </button>
+            <LinkButton onClick={searchAgain}>{texts.refresh}</LinkButton>
           </Show>
         </p>
       </search>

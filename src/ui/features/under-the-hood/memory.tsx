@@ -84,7 +84,7 @@ const MemoryFile = () => {
   const [imported, setImported] = createSignal<CommandResults["importEvents"]>();
   const answer = createAnswer();
   const exportFile = async (): Promise<void> => {
-    const result = await answer.waitFor(client.ask("exportEvents", []));
+    const result = await answer.ask("exportEvents", []);
     if (!result.ok) return;
     const name = `${client.view.me.name}.memories.jsonl`;
     downloadFile(name, result.value.dump);
@@ -94,7 +94,7 @@ const MemoryFile = () => {
     const dump = input.files?.[0];
     if (dump === undefined) return;
     setImported(undefined);
-    const result = await answer.waitFor(client.ask("importEvents", [dump]), texts.importing);
+    const result = await answer.ask("importEvents", [dump], texts.importing);
     input.value = "";
     if (!result.ok) return;
     const { remembered, refused } = setImported(result.value);

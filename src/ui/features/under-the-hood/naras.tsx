@@ -5,7 +5,7 @@ import { buzzLevel } from "../../../locales/formats.ts";
 import type { Barrio, DistanceView, MeView, NeighbourView } from "../../../nara/view/view.ts";
 import { askNara } from "../../base/ask-nara.ts";
 import { shownOnline } from "../../base/connection-status.ts";
-import { HoodLink, nameSearch, useViews } from "../../base/navigation.tsx";
+import { HoodLink, LinkButton, nameSearch, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Bar, Select } from "../../components/controls.tsx";
@@ -13,8 +13,8 @@ import { Face } from "../../components/creature.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { CopyButton } from "../../components/share.tsx";
 import { Beliefs, Checkpoints } from "./beliefs.tsx";
+import { type AwakeDay, awakeDays, legendOf, shownFlair } from "./descriptions.ts";
 import { arrowsAlong, circlesMs, mapPlaces, middle, radiusOf } from "./map-places.ts";
-import { type AwakeDay, awakeDays, legendOf, shownFlair } from "./opinions.ts";
 import { Fact, Section, Table, Trouble } from "./parts.tsx";
 
 /** @param props.name "" for my own nara. Events can also tell of a nara that is no neighbour. */
@@ -116,19 +116,16 @@ const Details = (props: { readonly nara: MeView | NeighbourView }) => {
 
 /** The secret key of my nara. It is fetched only when the person wants to see it. */
 const Soul = () => {
-  const { client } = usePage();
   const texts = useTexts("hood");
   const [soul, setSoul] = createSignal("");
   const answer = createAnswer();
   const toggle = async (): Promise<void> => {
-    const result = soul() ? undefined : await answer.waitFor(client.ask("exportSoul", []));
+    const result = soul() ? undefined : await answer.ask("exportSoul", []);
     setSoul(result?.ok ? result.value.soul : "");
   };
   return (
     <Fact name={texts.soul}>
-      <button type="button" class="link" onClick={toggle}>
-        {soul() ? texts.hide : texts.show}
-      </button>{" "}
+      <LinkButton onClick={toggle}>{soul() ? texts.hide : texts.show}</LinkButton>{" "}
       <Show when={soul()}>
         <code translate="no" class="soul">
           {soul()}

@@ -1,6 +1,6 @@
 /** The few shapes that the whole inspector is made of. */
 
-import { createUniqueId, For, type JSX, Show } from "solid-js";
+import { createUniqueId, For, type JSX, type ParentProps, Show } from "solid-js";
 import type { DropCount, TimelineEntry } from "../../../nara/view/view.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
@@ -9,10 +9,9 @@ import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";
 import "./hood.css";
 
-interface SectionProps {
+interface SectionProps extends ParentProps {
   readonly title: string;
   readonly help?: string;
-  readonly children: JSX.Element;
 }
 
 export const Section = (props: SectionProps) => {
@@ -27,7 +26,7 @@ export const Section = (props: SectionProps) => {
 };
 
 /** One entry of a `<dl class="facts">`. */
-export const Fact = (props: { readonly name: string; readonly children: JSX.Element }) => (
+export const Fact = (props: ParentProps<{ readonly name: string }>) => (
   <div>
     <dt>{props.name}</dt>
     <dd>{props.children}</dd>
@@ -86,10 +85,7 @@ export const DropTable = (props: { readonly drops: readonly DropCount[] }) => {
 };
 
 /** An event in two lines, as a link to its sheet. @param props.children come before its time */
-export const EventRow = (props: {
-  readonly entry: TimelineEntry;
-  readonly children?: JSX.Element;
-}) => {
+export const EventRow = (props: ParentProps<{ readonly entry: TimelineEntry }>) => {
   const { now, catalogue } = usePage();
   return (
     <Link view="event" subject={props.entry.id} class="event-row">

@@ -1,6 +1,15 @@
 /** The album: dreams, presents, postcards and other keepsakes, with empty slots that give hints. */
 
-import { createEffect, createMemo, createSignal, For, type JSX, on, Show } from "solid-js";
+import {
+  createEffect,
+  createMemo,
+  createSignal,
+  For,
+  type JSX,
+  on,
+  type ParentProps,
+  Show,
+} from "solid-js";
 import { isPlace, placeNames, places } from "../../../../nara/services/dreams/places.ts";
 import { askNara } from "../../../base/ask-nara.ts";
 import { shareImage } from "../../../base/downloads.ts";
@@ -46,11 +55,9 @@ export const AlbumSheet = () => {
 };
 
 /** @param props.children the hint in the empty slot at the end */
-const Souvenirs = (props: {
-  readonly title: string;
-  readonly souvenirs: readonly Souvenir[];
-  readonly children: JSX.Element;
-}) => {
+const Souvenirs = (
+  props: ParentProps<{ readonly title: string; readonly souvenirs: readonly Souvenir[] }>,
+) => {
   const texts = useTexts("album");
   const [shown, setShown] = createSignal(perPage);
   return (
@@ -194,11 +201,7 @@ const DreamsSection = ({ views }: { readonly views: DreamViews }) => {
   );
 };
 
-const AlbumSection = (props: {
-  readonly title: string;
-  readonly count: string;
-  readonly children: JSX.Element;
-}) => (
+const AlbumSection = (props: ParentProps<{ readonly title: string; readonly count: string }>) => (
   <section class="album-section">
     <h3>
       {props.title} <small>{props.count}</small>
@@ -208,11 +211,9 @@ const AlbumSection = (props: {
 );
 
 /** A thumbnail that expands to a whole row. Its children are rendered only while it is open. */
-export const Slot = (props: {
-  readonly title: JSX.Element;
-  readonly thumbnail: JSX.Element;
-  readonly children: JSX.Element;
-}) => {
+export const Slot = (
+  props: ParentProps<{ readonly title: JSX.Element; readonly thumbnail: JSX.Element }>,
+) => {
   const [isOpen, setOpen] = createSignal(false);
   const onToggle = ({ currentTarget }: { currentTarget: HTMLDetailsElement }): void => {
     setOpen(currentTarget.open);
@@ -232,6 +233,4 @@ export const Slot = (props: {
   );
 };
 
-const EmptySlot = (props: { readonly children: JSX.Element }) => (
-  <li class="slot empty-slot">{props.children}</li>
-);
+const EmptySlot = (props: ParentProps) => <li class="slot empty-slot">{props.children}</li>;

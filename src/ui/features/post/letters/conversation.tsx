@@ -137,7 +137,7 @@ const Composer = (props: ComposerProps) => {
     if (letter() === "" || excess() > 0) return field.focus();
     if (answer.busy()) return;
     const written = draft();
-    const result = await answer.waitFor(client.ask("writeLetter", [key, written]));
+    const result = await answer.ask("writeLetter", [key, written]);
     if (!result.ok) return;
     if (draft() === written) saveDraft("");
     props.onSent();

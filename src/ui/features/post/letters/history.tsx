@@ -10,6 +10,7 @@ import type {
   GameEntry,
   MomentView,
 } from "../../../../nara/view/view.ts";
+import { describeHands } from "../../../base/action-results.ts";
 import { askNara } from "../../../base/ask-nara.ts";
 import { isFriendAwake } from "../../../base/connection-status.ts";
 import { subjectOf, useFriendName } from "../../../base/friend-names.ts";
@@ -19,7 +20,6 @@ import { daysBetween } from "../../../base/time.ts";
 import { Creature } from "../../../components/creature.tsx";
 import { Rows } from "../../../components/part.tsx";
 import { WithDreamViews } from "../../dreams/load-dreams.tsx";
-import { describeHands } from "../../game/game-result.ts";
 import { FlagLink } from "../../moderation/moderation.tsx";
 import { describeDelivery, findLinks, isDeliveryError } from "./letter-display.ts";
 

@@ -1,0 +1,22 @@
+/** Event listeners and timers that end when the calling component is removed, or the calling effect runs again. */
+import { onCleanup } from "solid-js";
+
+export function listen<Received extends Event>(
+  target: Pick<EventTarget, "addEventListener" | "removeEventListener">,
+  type: string,
+  listener: (event: Received) => void,
+  options?: AddEventListenerOptions,
+): void {
+  target.addEventListener(type, listener as EventListener, options);
+  onCleanup(() => target.removeEventListener(type, listener as EventListener, options));
+}
+
+export function runAfter(delayMs: number, task: () => void): void {
+  const timer = setTimeout(task, delayMs);
+  onCleanup(() => clearTimeout(timer));
+}
+
+export function runEvery(intervalMs: number, task: () => void): void {
+  const timer = setInterval(task, intervalMs);
+  onCleanup(() => clearInterval(timer));
+}
