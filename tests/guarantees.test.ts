@@ -21,7 +21,7 @@ import { noLife } from "../src/nara/neighbours/life-record.ts";
 import { zeroStatus } from "../src/nara/neighbours/status.ts";
 import type { Draft, Message } from "../src/nara/runtime/behaviour.ts";
 import { builtInService } from "../src/nara/runtime/service.ts";
-import { howdy } from "../src/nara/services/presence/messages.ts";
+import { howdy } from "../src/nara/services/presence/howdy.ts";
 import { createMockRuntime } from "../src/nara/testing/mock-runtime.ts";
 import { isSignedBy, statusTextIn } from "./support/documented.ts";
 import { createHostilePlaza } from "./support/hostile-plaza.ts";

@@ -28,7 +28,7 @@ import {
   howdyText,
   howdyTopic,
 } from "../../src/nara/services/presence/howdy.ts";
-import { drawTurn, enoughHowdys } from "../../src/nara/services/presence/howdy-coordinator.ts";
+import { drawTurn, enoughHowdys } from "../../src/nara/services/presence/howdy-responder.ts";
 import {
   encodeNewspaper,
   newspaperFilter,

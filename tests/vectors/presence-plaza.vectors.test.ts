@@ -17,13 +17,14 @@ import {
   decodeHowdy,
   encodeHowdy,
   type Howdy,
+  howdy as howdyBehaviour,
   howdyText,
   howdyTopic,
 } from "../../src/nara/services/presence/howdy.ts";
-import { createHowdyCoordinator } from "../../src/nara/services/presence/howdy-coordinator.ts";
-import { howdy as howdyBehaviour, newspaper } from "../../src/nara/services/presence/messages.ts";
+import { createHowdyCoordinator } from "../../src/nara/services/presence/howdy-responder.ts";
 import {
   encodeNewspaper,
+  newspaper,
   newspaperStatusText,
   newspaperTopic,
 } from "../../src/nara/services/presence/newspaper.ts";

@@ -10,11 +10,8 @@ import { foldInput } from "../../src/nara/life/lives.ts";
 import { pastFromReports } from "../../src/nara/life/past.ts";
 import { missingRestart, missingStart, reportsAbout } from "../../src/nara/life/reports.ts";
 import { buzzOf, newspaperIntervalS } from "../../src/nara/neighbours/buzz.ts";
-import { encodeStatus } from "../../src/nara/neighbours/status.ts";
-import {
-  mergeStatus,
-  startTimeConsensus,
-} from "../../src/nara/services/presence/message-handlers.ts";
+import { encodeStatus, mergeStatus } from "../../src/nara/neighbours/status.ts";
+import { startTimeConsensus } from "../../src/nara/services/presence/message-handlers.ts";
 import { isBooting } from "../../src/nara/services/presence/own-state.ts";
 import { createWatchedLives } from "../../src/nara/testing/watched-lives.ts";
 import { nowS } from "./presence-listening.ts";

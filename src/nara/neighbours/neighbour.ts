@@ -42,16 +42,16 @@ export interface Neighbours {
 /**
  * What is needed to decide whether a nara can be called. The context of a service has all of it.
  */
-export interface ReachabilityParts {
+interface ReachabilityDeps {
   readonly keyring: Pick<Keyring, "keyOf">;
   readonly mesh: { readonly peers: { addressesOf(name: string): readonly string[] } };
 }
 
-export const canCall = ({ keyring, mesh }: ReachabilityParts, name: string): boolean =>
+export const canCall = ({ keyring, mesh }: ReachabilityDeps, name: string): boolean =>
   keyring.keyOf(name) !== undefined && mesh.peers.addressesOf(name).length > 0;
 
 /** Neighbours that are online and can be called, in the order in which they became known. */
 export const reachableNeighbours = (
-  parts: ReachabilityParts,
+  deps: ReachabilityDeps,
   { neighbours }: Pick<Neighbours, "neighbours">,
-) => neighbours().filter((neighbour) => isOnline(neighbour) && canCall(parts, neighbour.name));
+) => neighbours().filter((neighbour) => isOnline(neighbour) && canCall(deps, neighbour.name));

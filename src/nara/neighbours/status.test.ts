@@ -2,13 +2,13 @@ import { expect, test } from "vitest";
 import * as spanish from "../../locales/es/nara.ts";
 import { english } from "../base/texts.ts";
 import { trendNameOf } from "../identity/looks.ts";
-import { mergeStatus } from "../services/presence/message-handlers.ts";
 import { trendNote } from "../services/trends.ts";
 import { noLife } from "./life-record.ts";
 import {
   decodeStatus,
   encodeStatus,
   isValidTrend,
+  mergeStatus,
   type NaraStatus,
   trendEmojis,
   validEmoji,

@@ -195,7 +195,7 @@ export interface AuthorClaims {
  * Refuses a message if its name is known with another key, or its key with another name. The page
  * shows the conflict. It must come after `verified`. (docs/reference/differences.md, Trust)
  */
-export function matchesKnownKey(introduction: (message: Message) => AuthorClaims): ReceiveStage {
+function matchesKnownKey(introduction: (message: Message) => AuthorClaims): ReceiveStage {
   return {
     name: "key",
     run({ message, tools }) {
@@ -232,5 +232,21 @@ export function rateLimited(perMinute: number): ReceiveStage {
       tools.isWithinRate(`${message.kind} ${message.from}`, perMinute, message.tsNs)
         ? proceed
         : drop("rate_limited"),
+  };
+}
+
+/**
+ * Stages for a message that contains the key of its author: they verify it with this key, compare
+ * the key with the known one, and pin it at the end.
+ */
+export function stagesWithOwnKey<Payload>(
+  introduction: (message: Message<Payload>) => AuthorClaims,
+) {
+  // Stages see messages of their own behaviour only, so the payload is the one declared here.
+  const introduce = introduction as (message: Message) => AuthorClaims;
+  return {
+    verify: verified((message) => ({ publicKey: introduce(message).publicKey })),
+    key: matchesKnownKey(introduce),
+    pin: pinsKey(introduce),
   };
 }

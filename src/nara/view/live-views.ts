@@ -96,7 +96,7 @@ export const liveViewsService = builtInService({
 
     presence.onOwnChange(sendMe);
     presence.onOwnChange(sendClockSkew);
-    presence.onNeighbourChange(sendNeighbour);
+    presence.onNeighbourChange(({ after }) => sendNeighbour(after.name));
     presence.onNeighbourForgotten((name) =>
       patchView(() => ({ neighbours: new Map([[name, null]]) })),
     );

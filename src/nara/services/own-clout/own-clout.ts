@@ -21,7 +21,7 @@ import { isOnline } from "../../neighbours/neighbour.ts";
 import { builtInService } from "../../runtime/service.ts";
 import { query } from "../../runtime/service-api.ts";
 import { historyService } from "../history/history.ts";
-import { maxAnswerDelayMs } from "../presence/howdy-coordinator.ts";
+import { maxAnswerDelayMs } from "../presence/howdy-responder.ts";
 import { presenceService } from "../presence/presence.ts";
 import { cloutLadder, cloutOrder, createGuideOpinions, guessOpinion } from "./clout-ladder.ts";
 import { causeOf, latestGain, type OwnCloutView, tenthsOf } from "./own-clout-view.ts";
@@ -141,7 +141,7 @@ export const ownCloutService = builtInService({
       });
     };
 
-    presence.onNeighbourChange(neighbourChanged);
+    presence.onNeighbourChange(({ after }) => neighbourChanged(after.name));
     const stopReading = nara.ledger.onAdd(({ event }) => {
       if (state === "off") return;
       const contribution = projections.clout.contributionOf(event, nowS());

@@ -1,12 +1,12 @@
 /**
  * Sends what a nara says about itself: hey_there, newspapers, evidence that it is online, and chau
- * (docs/reference/protocol/presence-and-life.md §2, §3). Howdys are sent by howdy-sender.ts.
+ * (docs/reference/protocol/presence-and-life.md §2, §3). Howdys are sent by howdy-responder.ts.
  *
  * If others see no liveness evidence for 300 s, they call the nara MISSING, and count its next newspaper as a
  * restart. So a nara that nobody can ping sends evidence regularly (§5; docs/explanation/trust-and-life.md).
  */
 
-import type { DropReason } from "../../base/drops.ts";
+import { createListeners } from "../../base/listeners.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
@@ -17,10 +17,9 @@ import { evidencePeriodMs, provenOnlineMs } from "../../life/fold.ts";
 import { buzzOf, newspaperIntervalS } from "../../neighbours/buzz.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import type { HowdySender } from "./howdy-sender.ts";
-import { newspaper } from "./messages.ts";
-import { newspaperStatusText } from "./newspaper.ts";
-import type { PresenceState } from "./state.ts";
+import type { Neighbourhood } from "./neighbourhood.ts";
+import { newspaper, newspaperStatusText } from "./newspaper.ts";
+import type { OwnState } from "./own-state.ts";
 
 /** Longest wait before the first hey_there (docs/reference/protocol/presence-and-life.md §3). */
 const joinJitterMs = 5000;
@@ -57,12 +56,11 @@ const nicknamePauseMs = { least: 5000, perNeighbour: 500 };
 
 const ageBadgesIn = (flair: string): string | undefined => flair.match(/🧓|🐤/gu)?.join();
 
-export function createAnnouncer(
-  state: PresenceState,
-  howdySender: Pick<HowdySender, "plazaOpened" | "heyThereSent">,
-) {
-  const { nara, own, coordinator } = state;
+export type Announcer = ReturnType<typeof createAnnouncer>;
+
+export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourhood: Neighbourhood) {
   const { me, clock, random } = nara;
+  const heyThereListeners = createListeners<void>(nara.log);
   let cancelJoining: Cancel = () => {};
   let publishesNewspapers = false;
   let cancelNextEvidence: Cancel = () => {};
@@ -81,7 +79,9 @@ export function createAnnouncer(
   const keptChau = createKeptChau(nara);
   const mayPublishKey = createRateLimit(clock, 100);
 
-  const canSend = (): boolean => nara.plazaIsOpen() || state.gossipsOnly;
+  /** Such a nara does not use the plaza, and sends its events only in zines. */
+  const gossipsOnly = (): boolean => nara.settings.transport.mode() === "gossip";
+  const canSend = (): boolean => nara.plazaIsOpen() || gossipsOnly();
 
   /** Notes that others have evidence now, and plans the next one. */
   const noteEvidence = (untilNextMs = evidenceDelayMs(random.fraction())): void => {
@@ -121,10 +121,9 @@ export function createAnnouncer(
     lastHeyThereMs = nowMs;
     own.noteAnnouncement();
     own.addBuzz(buzzOf.ownHeyThere);
-    coordinator.startGreeting(me.name, nowMs);
     announcedAddress = nara.mesh.address();
     nara.emit(heyThere, heyTherePayload({ ...me, meshIp: announcedAddress }));
-    howdySender.heyThereSent();
+    heyThereListeners.notify();
     noteEvidence(isFirst ? secondEvidenceMs : undefined);
     keptChau.renew();
   };
@@ -146,48 +145,68 @@ export function createAnnouncer(
     hasNewcomer = false;
   };
 
-  return {
-    plazaOpened(): void {
-      cancelJoining();
-      howdySender.plazaOpened();
-      // The last messages may have been lost with the old connection.
-      if (lastHeyThereMs !== undefined) sendEvidenceFirst();
-      const waitMs = breakSilence();
-      cancelJoining = nara.after(waitMs + random.fraction() * (joinJitterMs - waitMs), () => {
-        sendHeyThere();
-        if (publishesNewspapers) return;
-        publishesNewspapers = true;
-        nara.after(firstNewspaperMs, () => {
-          publishNewspaper();
-          nara.every(() => newspaperIntervalS(own.chattiness()) * 1000, publishNewspaper);
-          nara.every(
-            () => badgeCheckPeriodMs,
-            () => ageBadgesIn(own.flair()) !== publishedBadges && publishNewspaper(),
-          );
-        });
+  const join = (): void => {
+    cancelJoining();
+    // The last messages may have been lost with the old connection.
+    if (lastHeyThereMs !== undefined) sendEvidenceFirst();
+    const waitMs = breakSilence();
+    cancelJoining = nara.after(waitMs + random.fraction() * (joinJitterMs - waitMs), () => {
+      sendHeyThere();
+      if (publishesNewspapers) return;
+      publishesNewspapers = true;
+      nara.after(firstNewspaperMs, () => {
+        publishNewspaper();
+        nara.every(() => newspaperIntervalS(own.chattiness()) * 1000, publishNewspaper);
+        nara.every(
+          () => badgeCheckPeriodMs,
+          () => ageBadgesIn(own.flair()) !== publishedBadges && publishNewspaper(),
+        );
       });
-    },
+    });
+  };
+
+  /** The mesh address has changed. Sends a hey_there if others know an old address. */
+  const announceAddress = (): void => {
+    cancelAddressChange();
+    if (lastHeyThereMs === undefined) return;
+    // The relay has no chau of a nara with a new tunnel.
+    keptChau.renew();
+    if (nara.mesh.address() === announcedAddress) return;
+    cancelAddressChange = nara.after(addressSettledMs, () => {
+      if (nara.plazaIsOpen() && nara.mesh.address() !== announcedAddress) sendHeyThere();
+    });
+  };
+
+  const sayChau = (): void => {
+    if (omitsChau) return;
+    // Without a hey_there, nobody has the key that verifies the chau. Others would still pass it on
+    // for minutes.
+    if (lastHeyThereMs === undefined) return;
+    nara.emit(chau, chauPayload(me));
+    keptChau.withdraw();
+  };
+
+  // Others believe a chau that this nara has not said, so it sends evidence.
+  nara.refuseFalse(chau, ({ payload, tsNs }) => {
+    // After later evidence, nobody believes the chau. It may be from before this nara's start.
+    const isOutdated = lastEvidenceNs === undefined || tsNs < lastEvidenceNs;
+    if (payload.From !== me.name || isOutdated) return undefined;
+    sendEvidenceFirst();
+    return "false_about_me";
+  });
+  // The neighbour needs the key that verifies the next message. It may have missed the hey_there, and can
+  // only request the key if this nara is on the mesh. Otherwise a newspaper has to bring it.
+  nara.onContact((name) => {
+    if (nara.settings.manners.readOnly || nara.mesh.address() !== "") return;
+    if (mayPublishKey(name, 1)) publishNewspaper();
+  });
+  nara.onPlazaOpen(join);
+  const stopWatchingMesh = nara.mesh.onChange(announceAddress);
+
+  return {
     /** The machine slept. Others may think that this nara is gone, so it sends evidence. */
     woke(): void {
       if (nara.plazaIsOpen()) breakSilence();
-    },
-    /** The mesh address has changed. Sends a hey_there if others know an old address. */
-    meshChanged(): void {
-      cancelAddressChange();
-      if (lastHeyThereMs === undefined) return;
-      // The relay has no chau of a nara with a new tunnel.
-      keptChau.renew();
-      if (nara.mesh.address() === announcedAddress) return;
-      cancelAddressChange = nara.after(addressSettledMs, () => {
-        if (nara.plazaIsOpen() && nara.mesh.address() !== announcedAddress) sendHeyThere();
-      });
-    },
-    /**
-     * Publishes a newspaper, so that this neighbour has the key that verifies the next message to it. It may
-     * have missed the hey_there, and can only ask for the key if this nara is on the mesh.
-     */
-    publishKeyFor(name: string): void {
-      if (nara.mesh.address() === "" && mayPublishKey(name, 1)) publishNewspaper();
     },
     /** A newcomer has sent a hey_there. Only a newspaper can tell it the nickname of this nara. */
     neighbourArrived(): void {
@@ -198,7 +217,7 @@ export function createAnnouncer(
       if (publishedNickname === undefined || !nara.plazaIsOpen()) return;
       const isChanged = nickname !== publishedNickname;
       if (!isChanged && !(hasNewcomer && nickname !== "")) return;
-      const crowd = isChanged ? 0 : state.neighbourhood.all().filter(isOnline).length;
+      const crowd = isChanged ? 0 : neighbourhood.all().filter(isOnline).length;
       const pauseMs = Math.max(nicknamePauseMs.least, crowd * nicknamePauseMs.perNeighbour);
       if (clock.monotonicMs() - lastNewspaperMs >= pauseMs) publishNewspaper();
     },
@@ -213,23 +232,14 @@ export function createAnnouncer(
       omitsChau = true;
       keptChau.withdraw();
     },
-    sayChau(): void {
-      if (omitsChau) return;
-      // Without a hey_there, nobody has the key that verifies the chau. Others would still pass it on
-      // for minutes.
-      if (lastHeyThereMs === undefined) return;
-      nara.emit(chau, chauPayload(me));
-      keptChau.withdraw();
+    sayChau,
+    onHeyThereSent: heyThereListeners.add,
+    start(): void {
+      if (gossipsOnly()) join();
     },
-    /**
-     * Why a chau of this nara that it has not said is false. Others believe the chau, so the nara
-     * sends evidence.
-     */
-    whyChauIsFalse(saidAtNs: bigint): DropReason | undefined {
-      // After later evidence, nobody believes the chau. It may be from before this nara's start.
-      if (lastEvidenceNs === undefined || saidAtNs < lastEvidenceNs) return undefined;
-      sendEvidenceFirst();
-      return "false_about_me";
+    stop(): void {
+      stopWatchingMesh();
+      sayChau();
     },
   };
 }
@@ -260,7 +270,7 @@ const aheadNs = 25_000_000_000n;
  * The chau that the relay keeps for this nara. The relay publishes it if the nara disappears, for
  * example because the browser quits. (docs/explanation/hosts.md)
  */
-export function createKeptChau(nara: ServiceContext) {
+function createKeptChau(nara: ServiceContext) {
   const { leaveChau } = nara.mesh;
   if (leaveChau === undefined) return { renew: () => {}, withdraw: () => {} };
   let cancelNext: Cancel = () => {};

@@ -17,10 +17,13 @@ import {
   struct,
   text,
 } from "../../codec/go-types.ts";
-import { utf8Length } from "../../codec/utf8.ts";
+import { hashId } from "../../codec/hash-id.ts";
+import { utf8, utf8Length } from "../../codec/utf8.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import { type LifeRecord, lifeRecordType } from "../../neighbours/life-record.ts";
 import { type NaraStatus, refuseStatus, statusType } from "../../neighbours/status.ts";
+import { behaviour, type Envelope, onlyInRuntimeMessages } from "../../runtime/behaviour.ts";
+import { notMyOwn, notRetained, signed, stagesWithOwnKey, toPlaza } from "../../runtime/stages.ts";
 
 export const howdyTopic = "nara/plaza/howdy";
 
@@ -208,3 +211,40 @@ function isValidNeighbour(neighbour: HowdyNeighbour): boolean {
     isValidPeerName(neighbour.name) && fields.every((field) => utf8Length(field) <= maxFieldBytes)
   );
 }
+
+/** The id is the hash of the whole text. A howdy has no date, so it gets its time of arrival. */
+const envelope: Envelope<Howdy> = {
+  id: (draft) => hashId(encodeHowdy({ ...draft.payload, signature: "" })),
+  signedBytes: ({ payload }) => utf8(howdyText(payload)),
+  encode: (message) => encodeHowdy({ ...message.payload, signature: message.signature }),
+  decode(text, { atNs }) {
+    const decoded = decodeHowdy(text);
+    if (!decoded.ok) return decoded;
+    const payload = decoded.value;
+    const { from, to, signature } = payload;
+    const header = { ...onlyInRuntimeMessages, kind: "howdy", id: hashId(text), tsNs: atNs };
+    return accept({
+      message: { ...header, from, to, payload, signature },
+      signedBytes: utf8(howdyText(payload)),
+    });
+  },
+};
+
+const stages = stagesWithOwnKey<Howdy>(({ payload }) => ({
+  name: payload.from,
+  nameIsSigned: true,
+  id: "",
+  publicKey: payload.me.publicKey,
+}));
+
+/**
+ * Howdys have no limit for each author: anybody can change the unsigned part of old ones, and would
+ * use up the limit of their author. For the same reason their ids are not remembered. Only one howdy
+ * of each author counts for each hey_there (howdy-responder.ts).
+ */
+export const howdy = behaviour<Howdy>("howdy", {
+  envelope,
+  plaza: { filter: howdyTopic, topic: () => howdyTopic, qos: 0 },
+  emit: [signed, toPlaza],
+  receive: [notRetained, notMyOwn, stages.verify, stages.key, stages.pin],
+});

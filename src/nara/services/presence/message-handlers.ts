@@ -15,34 +15,31 @@ import { buzzOf } from "../../neighbours/buzz.ts";
 import {
   hasToldStatus,
   isExpectedToStayOnline,
-  isOnline,
   type Neighbour,
 } from "../../neighbours/neighbour.ts";
-import { type HostStats, type NaraStatus, withoutBadTrend } from "../../neighbours/status.ts";
+import { mergeStatus, type NaraStatus, withoutBadTrend } from "../../neighbours/status.ts";
 import type { Message } from "../../runtime/behaviour.ts";
-import type { EventArrival } from "../../runtime/service.ts";
-import { type Howdy, namesInHowdy } from "./howdy.ts";
-import { volunteerCount } from "./howdy-coordinator.ts";
-import type { HowdySender } from "./howdy-sender.ts";
-import { howdy, newspaper } from "./messages.ts";
-import type { Newspaper, NewspaperMemory } from "./newspaper.ts";
-import type { PresenceState } from "./state.ts";
-
-export interface MessageHandlersParts {
-  readonly howdySender: Pick<HowdySender, "answer" | "introduceMyself">;
-  readonly newspaperMemory: NewspaperMemory;
-  /** A hey_there has just been published. */
-  onArrival(): void;
-}
+import type { EventArrival, ServiceContext } from "../../runtime/service.ts";
+import type { Announcer } from "./announcer.ts";
+import { type Howdy, howdy } from "./howdy.ts";
+import type { HowdyResponder } from "./howdy-responder.ts";
+import type { Neighbourhood } from "./neighbourhood.ts";
+import { createNewspaperMemory, type Newspaper, newspaper } from "./newspaper.ts";
+import type { OwnState } from "./own-state.ts";
 
 /** Signing takes a millisecond, and invented naras can leave all the time. */
 const goodbyesPerMinute = 60;
 
-export function listenToMessages(state: PresenceState, parts: MessageHandlersParts): void {
-  const { nara, own, neighbourhood, coordinator } = state;
-  const { howdySender, newspaperMemory } = parts;
+export function handleMessages(
+  nara: ServiceContext,
+  own: OwnState,
+  neighbourhood: Neighbourhood,
+  howdys: HowdyResponder,
+  announcer: Announcer,
+): void {
   const { me, clock, keyring, ledger, lives } = nara;
   const { peers } = nara.mesh;
+  const newspaperMemory = createNewspaperMemory();
   const startTimeVotes = createStartTimeVotes();
   const goodbyeBudget = new TokenBucket(perMinute(goodbyesPerMinute), clock);
   const nowMs = (): number => msOf(clock.nowNs());
@@ -54,7 +51,7 @@ export function listenToMessages(state: PresenceState, parts: MessageHandlersPar
 
   /** A neighbour has said something about itself. An id that belongs to another nara is left out. */
   const takeStatus = (name: string, statusOf: (known: Neighbour) => NaraStatus): void =>
-    updateAsSeen(state, name, (known) => {
+    neighbourhood.updateAsSeen(name, (known) => {
       const status = statusOf(known);
       const isForeignId = (keyring.nameOfId(status.id) ?? name) !== name;
       return { status: { ...status, id: isForeignId ? "" : status.id } };
@@ -82,8 +79,8 @@ export function listenToMessages(state: PresenceState, parts: MessageHandlersPar
       meshEnabled: meshIp !== "" || status.meshEnabled,
     }));
     if (!isLive(event, arrival)) return;
-    howdySender.answer(from, Number(clock.nowNs() - event.tsNs) / 1_000_000);
-    parts.onArrival();
+    howdys.answer(from, Number(clock.nowNs() - event.tsNs) / 1_000_000);
+    announcer.neighbourArrived();
   };
 
   const onChau = (event: SyncEventOf<"chau">, arrival: EventArrival): void => {
@@ -103,7 +100,7 @@ export function listenToMessages(state: PresenceState, parts: MessageHandlersPar
   /** Only three fields of a howdy are signed, and anybody can send an old one again. So it only introduces a nara. */
   const onHowdy = ({ payload }: Message<Howdy>): DropReason | undefined => {
     const { from, to } = payload;
-    const verdict = coordinator.countHowdy(payload, clock.monotonicMs());
+    const verdict = howdys.count(payload);
     const life = lives.lifeOf(from);
     // Naras send a howdy that nobody asked for to make their id known to Go naras (`introduceMyself`).
     if (verdict === "stale" && life.online === "ONLINE") return "needless";
@@ -136,7 +133,7 @@ export function listenToMessages(state: PresenceState, parts: MessageHandlersPar
       icon: "🤗",
       words: ({ timeline }) => timeline.howdy(from, neighbours.length),
     });
-    howdySender.introduceMyself(from);
+    howdys.introduceMyself(from);
   };
 
   /** Anybody can send old newspapers again. So they are contacts only of naras that send nothing better. */
@@ -163,20 +160,7 @@ export function listenToMessages(state: PresenceState, parts: MessageHandlersPar
     else if (isLatest) peers.addHint(from, status.meshIp);
   };
 
-  nara.preview(howdy, {
-    onArrival(text) {
-      const names = namesInHowdy(text);
-      if (names !== undefined) coordinator.howdyArrived(names, clock.monotonicMs());
-    },
-    isNeedless(text) {
-      // With so few naras there is time to read everything.
-      if (neighbourhood.all().length <= volunteerCount) return false;
-      const names = namesInHowdy(text);
-      if (names === undefined || names.to === me.name) return false;
-      const sender = neighbourhood.get(names.from);
-      return sender !== undefined && hasToldStatus(sender) && coordinator.isDecided(names.to);
-    },
-  });
+  neighbourhood.onForgotten(newspaperMemory.forget);
   nara.on(heyThere, onHeyThere);
   nara.on(howdy, (message) => {
     const reason = onHowdy(message);
@@ -189,71 +173,12 @@ export function listenToMessages(state: PresenceState, parts: MessageHandlersPar
   });
 }
 
-/** Updates a neighbour that has just addressed this nara or everybody. This is an occasion to tease it (§7). */
-export function updateAsSeen(
-  { neighbourhood, sightings }: PresenceState,
-  ...[name, change]: Parameters<PresenceState["neighbourhood"]["update"]>
-): void {
-  const before = neighbourhood.get(name);
-  neighbourhood.update(name, change);
-  const after = neighbourhood.get(name);
-  // The neighbourhood reports a nara that comes or returns.
-  if (before && after && isOnline(before) && isOnline(after)) sightings.notify({ before, after });
-}
-
 function statusAfterHowdy(known: NaraStatus, told: NaraStatus): NaraStatus {
   // A nara that only gossips sends no howdys, so this mode is forged. It would keep a crashed nara online for an hour.
   const transportMode = told.transportMode === "gossip" ? "" : told.transportMode;
   const merged = mergeStatus(known, { ...told, transportMode });
   const { id, meshIp, meshEnabled } = known;
   return { ...merged, id: id || merged.id, ...(meshIp !== "" && { meshIp, meshEnabled }) };
-}
-
-/**
- * Looks and moods are always replaced. Facts are only replaced if the new Status contains them.
- * Observations are combined by name. Every field is listed, so that the compiler finds a missing one.
- * (docs/reference/protocol/presence-and-life.md §2, "Updating a Status")
- */
-export function mergeStatus(old: NaraStatus, received: NaraStatus): NaraStatus {
-  return {
-    licensePlate: received.licensePlate,
-    trend: received.trend,
-    trendEmoji: received.trendEmoji,
-    personality: received.personality,
-    chattiness: received.chattiness,
-    buzz: received.buzz,
-    meshEnabled: received.meshEnabled,
-    meshIp: received.meshIp,
-    flair: received.flair || old.flair,
-    hostStats: hasFigures(received.hostStats) ? received.hostStats : old.hostStats,
-    version: received.version || old.version,
-    aura: received.aura.primary === "" ? old.aura : received.aura,
-    publicUrl: received.publicUrl || old.publicUrl,
-    publicKey: received.publicKey || old.publicKey,
-    id: received.id || old.id,
-    coordinates: received.coordinates ?? old.coordinates,
-    transportMode: received.transportMode || old.transportMode,
-    memoryMode: received.memoryMode || old.memoryMode,
-    memoryBudgetMb: received.memoryBudgetMb || old.memoryBudgetMb,
-    memoryMaxEvents: received.memoryMaxEvents || old.memoryMaxEvents,
-    observations:
-      received.observations === null || received.observations.size === 0
-        ? old.observations
-        : new Map([...(old.observations ?? []), ...received.observations]),
-    // Figures about the event store and the stash are never taken over.
-    eventStoreTotal: old.eventStoreTotal,
-    eventStoreByKind: old.eventStoreByKind,
-    eventStoreCritical: old.eventStoreCritical,
-    stashStored: old.stashStored,
-    stashBytes: old.stashBytes,
-    stashConfidants: old.stashConfidants,
-    // Only the nara itself can say it, in a newspaper.
-    nickname: old.nickname,
-  };
-}
-
-function hasFigures(stats: HostStats): boolean {
-  return Object.values(stats).some((value) => value !== 0);
 }
 
 export interface StartTimeVote {

@@ -2,27 +2,34 @@
  * The neighbours: each nara that has a life and is not long gone, together with what it has said about itself.
  * The lives decide who is a neighbour, so this needs no limit of its own.
  */
-import { secondsOf } from "../../base/nanoseconds.ts";
-import { isLongGone, maxLives } from "../../life/lives.ts";
-import type { Neighbour } from "../../neighbours/neighbour.ts";
+
+import { createListeners } from "../../base/listeners.ts";
+import { msOf, secondsOf } from "../../base/nanoseconds.ts";
+import { isForgettable, isLongGone, maxLives } from "../../life/lives.ts";
+import { averageRtt } from "../../neighbours/life-record.ts";
+import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { zeroStatus } from "../../neighbours/status.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 
-export interface Neighbourhood {
-  get(name: string): Neighbour | undefined;
-  /** In the order in which they became known. */
-  all(): readonly Neighbour[];
-  /** Takes over the changes of all lives. */
-  refresh(): void;
-  /** Takes over the life of this nara, and changes what it has said about itself. */
-  update(name: string, change?: (known: Neighbour) => Partial<Omit<Neighbour, "life">>): void;
+export interface NeighbourChange {
+  /** Undefined if the nara was no neighbour before. */
+  readonly before: Neighbour | undefined;
+  readonly after: Neighbour;
 }
 
-/** @param onChange gets undefined for a nara that was no neighbour before, or is none any more */
-export function createNeighbourhood(
-  { me, clock, keyring, lives, neighbourStore: neighbours }: ServiceContext,
-  onChange: (name: string, before: Neighbour | undefined, after: Neighbour | undefined) => void,
-): Neighbourhood {
+type NeighbourPatch = (known: Neighbour) => Partial<Omit<Neighbour, "life">>;
+
+export const forgetPeriodMs = 300_000;
+
+export type Neighbourhood = ReturnType<typeof createNeighbourhood>;
+
+export function createNeighbourhood(nara: ServiceContext) {
+  const { me, clock, keyring, ledger, listening, lives, log, neighbourStore: neighbours } = nara;
+  const changes = createListeners<NeighbourChange>(log);
+  const sightings = createListeners<NeighbourChange>(log);
+  const forgotten = createListeners<string>(log);
+  const retentionRules = [(name: string) => name === me.name];
+
   const current = (name: string): Neighbour | undefined => {
     const publicKey = keyring.keyOf(name);
     if (name === me.name || publicKey === undefined || !lives.has(name)) return undefined;
@@ -35,19 +42,72 @@ export function createNeighbourhood(
     return { name, status, life, greetedMe: false };
   };
 
-  const update: Neighbourhood["update"] = (name, change) => {
+  /** Takes over the life of a nara, and changes what it has said about itself. */
+  const update = (name: string, patch?: NeighbourPatch): void => {
     const [before, known] = [neighbours.get(name), current(name)];
     if (before === undefined && known === undefined) return;
-    const after = known && { ...known, ...change?.(known) };
+    const after = known && { ...known, ...patch?.(known) };
     neighbours.set(name, after);
-    onChange(name, before, after);
+    if (after === undefined) {
+      forgotten.notify(name);
+      return;
+    }
+    changes.notify({ before, after });
+    if (isOnline(after) && !(before && isOnline(before))) sightings.notify({ before, after });
     // The lives have forgotten others to make room for this one.
     if (neighbours.size() > maxLives) refresh();
   };
 
+  /** Takes over the changes of all lives. */
   const refresh = (): void => {
     for (const name of lives.takeChanged()) update(name);
   };
 
-  return { get: neighbours.get, all: neighbours.all, refresh, update };
+  return {
+    get: neighbours.get,
+    all: neighbours.all,
+    refresh,
+    update,
+    /** Updates a neighbour that has just addressed this nara or everybody. */
+    updateAsSeen(name: string, patch?: NeighbourPatch): void {
+      const before = neighbours.get(name);
+      update(name, patch);
+      const after = neighbours.get(name);
+      // `update` has reported a nara that arrives or returns.
+      if (before && after && isOnline(before) && isOnline(after))
+        sightings.notify({ before, after });
+    },
+    /** Records how long a request to a neighbour and its response took. */
+    noteRoundTrip(name: string, lastMs: number): void {
+      lives.takeContact(name, msOf(clock.nowNs()));
+      update(name, ({ roundTrip }) => ({
+        roundTrip: {
+          lastMs,
+          averageMs: averageRtt(roundTrip?.averageMs ?? 0, lastMs),
+          measuredAtS: secondsOf(clock.nowNs()),
+        },
+      }));
+    },
+    /** Naras that match the rule are not forgotten, however long they are absent. */
+    retain(rule: (name: string) => boolean): void {
+      retentionRules.push(rule);
+    },
+    /** Forgets the keys and events of naras that have been absent for long. */
+    forgetLongAbsent(): void {
+      // After a long gap, everybody seems to be long gone.
+      if (listening.listenedForMs() < forgetPeriodMs) return;
+      const nowS = secondsOf(clock.nowNs());
+      for (const neighbour of neighbours.all()) if (!isOnline(neighbour)) update(neighbour.name);
+      const names = lives.names().filter((name) => {
+        const isNeeded = retentionRules.some((rule) => rule(name));
+        return !isNeeded && isForgettable(lives.lifeOf(name), nowS);
+      });
+      names.forEach(keyring.forget);
+      ledger.removeNaras(names);
+    },
+    onChange: changes.add,
+    /** A neighbour has shown that it is online. This is an occasion to tease it (presence-and-life.md §7). */
+    onSighting: sightings.add,
+    onForgotten: forgotten.add,
+  };
 }

@@ -7,8 +7,20 @@
 import type { DropReason } from "../../base/drops.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { decodeGo, encodeGo, raw, struct, text } from "../../codec/go-types.ts";
+import { hashId } from "../../codec/hash-id.ts";
+import { utf8 } from "../../codec/utf8.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import { decodeStatus, encodeStatus, type NaraStatus } from "../../neighbours/status.ts";
+import { behaviour, type Envelope, onlyInRuntimeMessages } from "../../runtime/behaviour.ts";
+import {
+  notMyOwn,
+  notRetained,
+  once,
+  rateLimited,
+  signed,
+  stagesWithOwnKey,
+  toPlaza,
+} from "../../runtime/stages.ts";
 
 export const newspaperFilter = "nara/newspaper/#";
 const topicPrefix = "nara/newspaper/";
@@ -60,18 +72,72 @@ export function decodeNewspaper(topic: string, json: string): Outcome<Newspaper,
   return accept({ from: author.value, status: status.value, statusText, signature });
 }
 
+/**
+ * Newspapers of one author that are accepted in a minute. The reference publishes one every 30 s at
+ * most (presence-and-life §2). The limit is higher, because refused newspapers are lost.
+ */
+const newspapersPerMinute = 20;
+
+/** A newspaper has no date, so it gets its time of arrival. */
+const envelope: Envelope<Newspaper> = {
+  id: (draft) => newspaperId(draft.payload),
+  signedBytes: ({ payload }) => utf8(payload.statusText),
+  encode: (message) => encodeNewspaper({ ...message.payload, signature: message.signature }),
+  decode(text, { topic, atNs }) {
+    const decoded = decodeNewspaper(topic, text);
+    if (!decoded.ok) return decoded;
+    const payload = decoded.value;
+    const { from, signature, statusText } = payload;
+    const header = {
+      ...onlyInRuntimeMessages,
+      kind: "newspaper",
+      id: newspaperId(payload),
+      tsNs: atNs,
+    };
+    return accept({
+      message: { ...header, from, payload, signature },
+      signedBytes: utf8(statusText),
+    });
+  },
+};
+
+const stages = stagesWithOwnKey<Newspaper>(({ payload }) => ({
+  name: payload.from,
+  nameIsSigned: false,
+  id: payload.status.id,
+  publicKey: payload.status.publicKey,
+}));
+
+export const newspaper = behaviour<Newspaper>("newspaper", {
+  envelope,
+  plaza: {
+    filter: newspaperFilter,
+    topic: ({ from }) => newspaperTopic(from),
+    qos: 0,
+  },
+  emit: [signed, toPlaza],
+  receive: [
+    notRetained,
+    notMyOwn,
+    stages.verify,
+    stages.key,
+    rateLimited(newspapersPerMinute),
+    once,
+    stages.pin,
+  ],
+});
+
+/** Copies of one newspaper have the same id, whoever sends them. */
+const newspaperId = ({ from, statusText }: Newspaper): string => hashId(`${from}\n${statusText}`);
+
 interface HeardUptimes {
   readonly longestS: number;
   /** When the uptimes in the last newspapers began, in seconds on the monotonic clock. */
   readonly startsS: readonly number[];
 }
 
-/** As many newspapers as one author may publish in a minute. */
-const maxStarts = 20;
 /** Newspapers arrive with different delays, and uptimes are measured some seconds earlier. */
 const startToleranceS = 10;
-
-export type NewspaperMemory = ReturnType<typeof createNewspaperMemory>;
 
 /**
  * Remembers the uptimes in the newspapers of each author. Newspapers have no date, so somebody could
@@ -92,7 +158,7 @@ export function createNewspaperMemory() {
       const startS = nowS - uptimeS;
       heard.set(from, {
         longestS: Math.max(longestS, uptimeS),
-        startsS: [...startsS, startS].slice(-maxStarts),
+        startsS: [...startsS, startS].slice(-newspapersPerMinute),
       });
       const hasGrown = startsS.some((otherS) => Math.abs(otherS - startS) <= startToleranceS);
       return uptimeS > longestS || hasGrown;

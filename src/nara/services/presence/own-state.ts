@@ -1,4 +1,5 @@
 /** The state of this nara, and the Status that it sends in howdys and newspapers. */
+import { BoundedMap } from "../../base/bounded-map.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import type { Clock } from "../../base/ports.ts";
 import { auraOf } from "../../identity/aura.ts";
@@ -14,7 +15,7 @@ import { flairOf } from "../../identity/flair.ts";
 import type { HostFigures } from "../../identity/host.ts";
 import type { Aura, Barrio } from "../../identity/looks.ts";
 import { isQuiet } from "../../identity/manners.ts";
-import type { Life } from "../../life/lives.ts";
+import { type Life, maxLives } from "../../life/lives.ts";
 import {
   buzzOf,
   buzzPeriodS,
@@ -27,6 +28,7 @@ import {
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import {
   type NaraStatus,
+  noTrend,
   type StashFigures,
   type Trend,
   zeroStatus,
@@ -43,7 +45,7 @@ const unknownLoad = 0;
 const quietChattiness = 0;
 
 /** What other services contribute to the Status. */
-export interface StatusSources {
+interface StatusSources {
   /** The coordinates on the map of round trips; undefined if there are none. */
   place(): Coordinate | undefined;
   /** How much this nara keeps for others, and how many others keep its note. */
@@ -54,14 +56,14 @@ export interface StatusSources {
 
 export type OwnState = ReturnType<typeof createOwnState>;
 
-export function createOwnState(
-  nara: ServiceContext,
-  neighbourhood: Neighbourhood,
-  sources: StatusSources,
-) {
-  const { identity, settings } = nara;
+export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhood) {
+  const { identity, settings, clock, ledger, lives, mesh } = nara;
   const { host, earlierLife } = settings;
-  const { clock, ledger, lives, mesh } = nara;
+  const sources: StatusSources = {
+    place: () => undefined,
+    stash: () => ({ stored: 0, bytes: 0, confidants: 0 }),
+    trend: () => noTrend,
+  };
   const startedMs = clock.monotonicMs();
   const nowS = (): number => secondsOf(clock.nowNs());
   const startedS = nowS();
@@ -85,6 +87,7 @@ export function createOwnState(
   }
 
   const life = (): Life => ({ ...lives.lifeOf(identity.name), lastRestartS: runStartS });
+  const uptimeS = (): number => Math.floor((clock.monotonicMs() - startedMs) / 1000);
   const booting = (): boolean => isBooting({ lastSeenS: announcedAtS, lastRestartS: startedS });
   const isQuietNow = (): boolean => isQuiet(settings.manners, host.minuteOfDay());
   const currentChattiness = (): number =>
@@ -142,6 +145,17 @@ export function createOwnState(
     });
   };
 
+  const addBuzz = (by: number): void => {
+    buzzCount = raiseBuzz(buzzCount, by);
+  };
+
+  neighbourhood.onChange(({ before, after }) => {
+    const [was, is] = [before?.life.online ?? "", after.life.online];
+    const isNewRun = was === "" || after.life.restarts !== before?.life.restarts;
+    if (was === "ONLINE" && is === "MISSING") addBuzz(buzzOf.missing);
+    if (was !== "ONLINE" && is === "ONLINE" && isNewRun) addBuzz(buzzOf.arrival);
+  });
+
   return {
     /** Its life, in which `lastRestartS` is the start of the present run, as in the reference. */
     life,
@@ -152,15 +166,13 @@ export function createOwnState(
     /** During the first two minutes, a nara collects information and does not judge others. */
     booting,
     /** Whole seconds since the start of this nara. */
-    uptimeS: (): number => Math.floor((clock.monotonicMs() - startedMs) / 1000),
+    uptimeS,
     chattiness: currentChattiness,
     /** Whether these are quiet hours. */
     isQuiet: isQuietNow,
     /** The buzz in the Status. */
     buzz: (): number => published,
-    addBuzz(by: number): void {
-      buzzCount = raiseBuzz(buzzCount, by);
-    },
+    addBuzz,
     /** Reduces the buzz by the time that has passed since the last call. */
     reduceBuzz(): void {
       const periods = Math.floor((clock.monotonicMs() - reducedAtMs) / (buzzPeriodS * 1000));
@@ -168,8 +180,7 @@ export function createOwnState(
       reducedAtMs += periods * buzzPeriodS * 1000;
       buzzCount = coolBuzz(buzzCount, periods);
       const newFlair = flair();
-      if (newFlair !== lastFlair && lastFlair !== "")
-        buzzCount = raiseBuzz(buzzCount, buzzOf.newFlair);
+      if (newFlair !== lastFlair && lastFlair !== "") addBuzz(buzzOf.newFlair);
       lastFlair = newFlair;
       const peers = neighbourhood.all().map(({ status, life }) => ({
         buzz: status.buzz,
@@ -183,6 +194,9 @@ export function createOwnState(
     trend: (): Trend => sources.trend(),
     barrio: ownBarrio,
     barrioOf: (neighbour: Neighbour): Barrio => barrios.current()(locatedNara(neighbour)),
+    contributeToStatus(contributed: Partial<StatusSources>): void {
+      Object.assign(sources, contributed);
+    },
     status(): NaraStatus {
       const status = fullStatus();
       return settings.manners.stealth ? withoutDetails(status) : status;
@@ -198,7 +212,7 @@ export function createOwnState(
       flair: flair(),
       hostStats: {
         ...zeroStatus.hostStats,
-        uptimeS: Math.floor((clock.monotonicMs() - startedMs) / 1000),
+        uptimeS: uptimeS(),
         ...roundFigures(host.figures()),
         loadAvg: cutToHundredths(host.load() ?? unknownLoad),
       },
@@ -268,7 +282,7 @@ export function isBooting(self: {
  * uptime of the host stays, because it makes each newspaper different from the one before
  * (newspaper.ts).
  */
-export const withoutDetails = (status: NaraStatus): NaraStatus => ({
+const withoutDetails = (status: NaraStatus): NaraStatus => ({
   ...zeroStatus,
   licensePlate: status.licensePlate,
   flair: status.flair,
@@ -293,8 +307,6 @@ interface CachedBarrio {
   readonly barrio: Barrio;
 }
 
-/** More naras than a neighbourhood can contain (life/lives.ts). */
-const maxEntries = 5_000;
 const dayNs = 86_400_000_000_000n;
 
 /**
@@ -302,11 +314,8 @@ const dayNs = 86_400_000_000_000n;
  * one needs a hash. So it is computed again only when the nara has moved to another cell of the
  * grid, and once a day.
  */
-export function createBarrioCache(
-  clock: Pick<Clock, "nowNs">,
-  roundTrips: Pick<RoundTrips, "gridMs">,
-) {
-  const byName = new Map<string, CachedBarrio>();
+function createBarrioCache(clock: Pick<Clock, "nowNs">, roundTrips: Pick<RoundTrips, "gridMs">) {
+  const byName = new BoundedMap<string, CachedBarrio>(maxLives + 1);
   let day = -1n;
   let month = monthAt(clock.nowNs(), 0);
 
@@ -314,7 +323,7 @@ export function createBarrioCache(
     /** @returns a function that finds the barrio of a nara, with the grid of this moment */
     current(): (nara: LocatedNara) => Barrio {
       const nowNs = clock.nowNs();
-      if (nowNs / dayNs !== day || byName.size > maxEntries) {
+      if (nowNs / dayNs !== day) {
         day = nowNs / dayNs;
         month = monthAt(nowNs, 0);
         byName.clear();

@@ -19,34 +19,28 @@
  * | chau | when the nara stops |
  *
  * Presence needs no other service. They subscribe to its events, and contribute their parts of the Status.
+ * Its state is in neighbourhood.ts and own-state.ts. message-handlers.ts receives, and announcer.ts,
+ * howdy-responder.ts, silence.ts and reporter.ts send.
  *
  * Sources: docs/reference/protocol/presence-and-life.md §2, §3, §5; docs/reference/differences.md, Presence.
  */
-
 import { createListeners } from "../../base/listeners.ts";
-import { msOf, nsOfMs, secondsOf } from "../../base/nanoseconds.ts";
-import { chau } from "../../events/presence.ts";
+import { nsOfMs } from "../../base/nanoseconds.ts";
 import type { OnlineState } from "../../identity/looks.ts";
 import type { Manners } from "../../identity/manners.ts";
-import { isForgettable } from "../../life/lives.ts";
-import { buzzOf } from "../../neighbours/buzz.ts";
-import { averageRtt } from "../../neighbours/life-record.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
-import { noTrend } from "../../neighbours/status.ts";
 import { type ApiOf, builtInService } from "../../runtime/service.ts";
 import { createAnnouncer } from "./announcer.ts";
-import { createHowdyCoordinator } from "./howdy-coordinator.ts";
-import { createHowdySender } from "./howdy-sender.ts";
-import { listenToMessages, updateAsSeen } from "./message-handlers.ts";
-import { howdy, newspaper } from "./messages.ts";
-import { createNeighbourhood } from "./neighbourhood.ts";
-import { createNewspaperMemory } from "./newspaper.ts";
-import { createOwnState, type StatusSources } from "./own-state.ts";
+import { howdy } from "./howdy.ts";
+import { createHowdyResponder } from "./howdy-responder.ts";
+import { handleMessages } from "./message-handlers.ts";
+import { createNeighbourhood, forgetPeriodMs, type NeighbourChange } from "./neighbourhood.ts";
+import { newspaper } from "./newspaper.ts";
+import { createOwnState } from "./own-state.ts";
 import { createReporter } from "./reporter.ts";
 import { checkOwnListening, createSilenceCheck } from "./silence.ts";
-import type { PresenceState, Sighting } from "./state.ts";
 
-const periodsMs = { ownState: 1000, lives: 5000, forgetting: 300_000 };
+const periodsMs = { ownState: 1000, lives: 5000 };
 /** After this time, a nara that missed messages knows again what the others know. */
 const catchingUpMs = 60_000;
 /** Time for the machine to restore its connections after a gap, or to notice that they are lost. */
@@ -60,67 +54,31 @@ export const presenceService = builtInService({
   name: "presence",
   messages: [howdy, newspaper],
   setup(nara) {
-    const { me, clock, keyring, ledger, listening, lives, mesh, settings } = nara;
+    const { me, keyring, listening, lives, settings } = nara;
     const ownChanges = createListeners<void>(nara.log);
-    const neighbourChanges = createListeners<string>(nara.log);
-    const forgotten = createListeners<string>(nara.log);
-    const sightings = createListeners<Sighting>(nara.log);
     const missedMessages = createListeners<bigint>(nara.log);
     const unanswered = createListeners<string>(nara.log);
-    const statusSources: StatusSources = {
-      place: () => undefined,
-      stash: () => ({ stored: 0, bytes: 0, confidants: 0 }),
-      trend: () => noTrend,
-    };
-    const retentionRules: ((name: string) => boolean)[] = [(name) => name === me.name];
-    const newspaperMemory = createNewspaperMemory();
+    const neighbourhood = createNeighbourhood(nara);
+    const own = createOwnState(nara, neighbourhood);
+    const announcer = createAnnouncer(nara, own, neighbourhood);
+    const howdys = createHowdyResponder(nara, own, neighbourhood);
     const reporter = createReporter(nara);
+    const checkSilence = createSilenceCheck(nara, neighbourhood, unanswered.notify);
     let hasLeft = false;
     let lastGapEndMs = Number.NaN;
     /** The beginning of the gaps whose events have not been fetched yet, Unix ms. */
     let missedFromMs: number | undefined;
 
-    const onNeighbourChange = (name: string, before?: Neighbour, after?: Neighbour): void => {
-      if (after === undefined) {
-        newspaperMemory.forget(name);
-        forgotten.notify(name);
-        return;
-      }
-      reporter.note(name);
-      neighbourChanges.notify(name);
-      const [was, is] = [before?.life.online ?? "", after.life.online];
-      if (was === "ONLINE" && is === "MISSING") own.addBuzz(buzzOf.missing);
-      if (was === "ONLINE" || is !== "ONLINE") return;
-      if (was === "" || after.life.restarts !== before?.life.restarts) own.addBuzz(buzzOf.arrival);
-      sightings.notify({ before, after });
+    const noteFirstMeeting = ({ before, after }: NeighbourChange): void => {
       // A nara that goes on from another device or worker has met its neighbours already.
-      if (was !== "" || settings.earlierLife !== undefined) return;
+      if (settings.earlierLife !== undefined || before?.life.online || !isOnline(after)) return;
       nara.addNote({
         kind: "met",
-        about: name,
+        about: after.name,
         icon: "✨",
-        words: ({ timeline }) => timeline.met(name),
+        words: ({ timeline }) => timeline.met(after.name),
       });
     };
-
-    const neighbourhood = createNeighbourhood(nara, onNeighbourChange);
-    const own = createOwnState(nara, neighbourhood, statusSources);
-    const state: PresenceState = {
-      nara,
-      own,
-      neighbourhood,
-      sightings,
-      coordinator: createHowdyCoordinator(),
-      get shortMemory() {
-        return settings.memory.mode === "short";
-      },
-      get gossipsOnly() {
-        return settings.transport.mode() === "gossip";
-      },
-    };
-    const howdySender = createHowdySender(state);
-    const announcer = createAnnouncer(state, howdySender);
-    const checkSilence = createSilenceCheck(state, unanswered.notify);
 
     const catchUpAfterGap = (): void => {
       const { fromMs, toMs } = listening.lastGap();
@@ -147,34 +105,18 @@ export const presenceService = builtInService({
     const updateLives = (): void => {
       lives.update();
       neighbourhood.refresh();
-      checkOwnListening(state);
+      checkOwnListening(nara, neighbourhood);
       if (settings.manners.readOnly) return;
       reporter.note(me.name);
       reporter.report();
       checkSilence();
     };
 
-    const forgetLongAbsent = (): void => {
-      // After a long gap, everybody seems to be long gone.
-      if (listening.listenedForMs() < periodsMs.forgetting) return;
-      const nowS = secondsOf(clock.nowNs());
-      for (const { name, life } of neighbourhood.all())
-        if (!isOnline({ life })) neighbourhood.update(name);
-      const names = lives.names().filter((name) => {
-        const isNeeded = retentionRules.some((rule) => rule(name));
-        return !isNeeded && isForgettable(lives.lifeOf(name), nowS);
-      });
-      names.forEach(keyring.forget);
-      ledger.removeNaras(names);
-    };
-
     const hasJustReturned = (): boolean => listening.hadGapWithin(catchingUpMs);
 
-    nara.onPlazaOpen(() => announcer.plazaOpened());
-    nara.onContact((name) => {
-      if (!settings.manners.readOnly) announcer.publishKeyFor(name);
-    });
-    const stopWatchingMesh = mesh.onChange(() => announcer.meshChanged());
+    announcer.onHeyThereSent(howdys.heyThereSent);
+    neighbourhood.onChange(({ after }) => reporter.note(after.name));
+    neighbourhood.onChange(noteFirstMeeting);
     return {
       own,
       neighbour: neighbourhood.get,
@@ -184,25 +126,20 @@ export const presenceService = builtInService({
         settings.manners.readOnly ? [] : neighbourhood.all(),
       /** The state of this nara may have changed. It is emitted each second. */
       onOwnChange: ownChanges.add,
-      onNeighbourChange: neighbourChanges.add,
-      onNeighbourForgotten: forgotten.add,
-      onSighting: sightings.add,
+      onNeighbourChange: neighbourhood.onChange,
+      onNeighbourForgotten: neighbourhood.onForgotten,
+      onSighting: neighbourhood.onSighting,
       /** This nara can receive messages again. The listener gets since when it could not, in Unix nanoseconds. */
       onMissedMessages: missedMessages.add,
       /** A silent neighbour does not answer a ping. The plaza may have lost its chau. */
       onUnanswered: unanswered.add,
-      contributeToStatus(sources: Partial<StatusSources>): void {
-        Object.assign(statusSources, sources);
-      },
-      /** Naras that match the rule are not forgotten, however long they are absent. */
-      retain(rule: (name: string) => boolean): void {
-        retentionRules.push(rule);
-      },
+      contributeToStatus: own.contributeToStatus,
+      retain: neighbourhood.retain,
       /** A nara has sent something of its own over the mesh. @param atS Unix seconds */
       signOfLife(name: string, atS: number): void {
         if (name === me.name || keyring.keyOf(name) === undefined) return;
         lives.takeContact(name, atS * 1000);
-        updateAsSeen(state, name);
+        neighbourhood.updateAsSeen(name);
       },
       /**
        * What this nara knows for certain about the presence of another one at this moment; "" if it may
@@ -222,17 +159,7 @@ export const presenceService = builtInService({
         !settings.manners.readOnly && !own.booting() && !own.isQuiet() && !hasJustReturned(),
       /** This nara has said chau, and is stopping. */
       hasLeft: () => hasLeft,
-      /** Records how long a request to a neighbour and its response took. */
-      noteRoundTrip(name: string, lastMs: number): void {
-        lives.takeContact(name, msOf(clock.nowNs()));
-        neighbourhood.update(name, ({ roundTrip }) => ({
-          roundTrip: {
-            lastMs,
-            averageMs: averageRtt(roundTrip?.averageMs ?? 0, lastMs),
-            measuredAtS: secondsOf(clock.nowNs()),
-          },
-        }));
-      },
+      noteRoundTrip: neighbourhood.noteRoundTrip,
       /** The nara says chau before it enters read-only mode, and hey_there after it leaves it. */
       setManners(manners: Manners): void {
         const wasReadOnly = settings.manners.readOnly;
@@ -244,21 +171,16 @@ export const presenceService = builtInService({
       /** To be called before `stop` if the nara goes on elsewhere. Nobody says chau for it then. */
       omitChau: announcer.omitChau,
       start() {
-        const onArrival = announcer.neighbourArrived;
-        listenToMessages(state, { howdySender, newspaperMemory, onArrival });
-        nara.refuseFalse(chau, ({ payload, tsNs }) =>
-          payload.From === me.name ? announcer.whyChauIsFalse(tsNs) : undefined,
-        );
-        if (state.gossipsOnly) announcer.plazaOpened();
+        handleMessages(nara, own, neighbourhood, howdys, announcer);
+        announcer.start();
         neighbourhood.refresh();
         nara.every(() => periodsMs.ownState, updateOwnState);
         nara.every(() => periodsMs.lives, updateLives);
-        nara.every(() => periodsMs.forgetting, forgetLongAbsent);
+        nara.every(() => forgetPeriodMs, neighbourhood.forgetLongAbsent);
       },
       stop() {
         hasLeft = true;
-        stopWatchingMesh();
-        announcer.sayChau();
+        announcer.stop();
       },
     };
   },

@@ -36,12 +36,14 @@ async function startBob() {
       encodeNewspaper({ from: "alice", statusText, signature }),
     );
   };
-  const howdy = (status: Partial<NaraStatus>) => {
+  const howdy = (status: Partial<NaraStatus>, isForged = false) => {
     const me = { ...zeroStatus, publicKey, ...status };
-    const unsigned = { from: "alice", to: "bob", seq: 1, you: noLife, neighbours: [], me };
-    return publish(howdyTopic, encodeHowdy({ ...unsigned, signature: sign(howdyText(unsigned)) }));
+    const you = { ...noLife, startTimeS: 1000 };
+    const unsigned = { from: "alice", to: "bob", seq: 1, you, neighbours: [], me };
+    const signature = sign(isForged ? "something else" : howdyText(unsigned));
+    return publish(howdyTopic, encodeHowdy({ ...unsigned, signature }));
   };
-  return { announce, newspaper, howdy };
+  return { bob, announce, newspaper, howdy };
 }
 
 test("a hey_there without a mesh address keeps the old one, and its unsigned id is ignored", async () => {
@@ -62,6 +64,21 @@ test("the Status in a howdy replaces nothing that its sender has signed, and its
     flair: "🍀",
     observations: null,
   });
+});
+
+test("a howdy with an invalid signature changes no belief", async () => {
+  const { bob, announce, howdy } = await startBob();
+  const { startTimeS } = bob.life();
+  const status = { version: "1", flair: "🍀", meshIp: "100.64.0.66" };
+  expect(await howdy(status, true)).toBeUndefined();
+  expect(bob.runtime.keyring.keyOf("alice")).toBeUndefined();
+  const alice = await announce("hey-there", {});
+  expect(await howdy(status, true)).toEqual(alice);
+  expect(bob.runtime.mesh.peers.addressesOf("alice")).toEqual([]);
+  expect(bob.life().startTimeS).toBe(startTimeS);
+  // The same howdy counts once it is signed.
+  expect((await howdy(status))?.status.flair).toBe("🍀");
+  expect(bob.life().startTimeS).toBe(1000);
 });
 
 test("only the nara itself can say its nickname, and take it back", async () => {

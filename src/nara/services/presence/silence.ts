@@ -8,7 +8,8 @@ import { createRateLimit } from "../../base/token-bucket.ts";
 import { ping } from "../../events/ping.ts";
 import { isAbsent } from "../../life/fold.ts";
 import { canCall, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
-import type { PresenceState } from "./state.ts";
+import type { ServiceContext } from "../../runtime/service.ts";
+import type { Neighbourhood } from "./neighbourhood.ts";
 
 /** A chau that is fetched after this silence still counts as evidence. */
 const callAfterMs = 240_000;
@@ -19,9 +20,9 @@ const echoAfterMs = 180_000;
 const perMinute = { calls: 60, questions: 6 };
 
 /** A silence may be the fault of this nara. So it tests its own listening while a neighbour may become MISSING. */
-export function checkOwnListening({ nara, neighbourhood }: PresenceState): void {
+export function checkOwnListening(nara: ServiceContext, neighbourhood: Neighbourhood): void {
   const silentSinceS = (msOf(nara.clock.nowNs()) - echoAfterMs) / 1000;
-  if (neighbourhood.all().some((one) => isOnline(one) && one.life.lastSeenS < silentSinceS))
+  if (neighbourhood.all().some((other) => isOnline(other) && other.life.lastSeenS < silentSinceS))
     nara.sendEcho();
 }
 
@@ -30,7 +31,8 @@ export function checkOwnListening({ nara, neighbourhood }: PresenceState): void 
  * @returns a function to call every few seconds
  */
 export function createSilenceCheck(
-  { nara, neighbourhood }: PresenceState,
+  nara: ServiceContext,
+  neighbourhood: Neighbourhood,
   onUnanswered: (name: string) => void,
 ): () => void {
   const { me, clock, keyring, listening, lives, mesh, trust } = nara;

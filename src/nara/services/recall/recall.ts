@@ -12,7 +12,7 @@ import type { MemoryMode } from "../../identity/host.ts";
 import type { ForgetReason, Ledger } from "../../ledger/ledger-types.ts";
 import { builtInService, type ReaderDeps } from "../../runtime/service.ts";
 import { query, shortText } from "../../runtime/service-api.ts";
-import { coordinatesService } from "../coordinates/coordinates.ts";
+import { coordinatesService } from "../coordinates.ts";
 import { ownCloutService } from "../own-clout/own-clout.ts";
 import { acquaintance, distances, lifeViewOf } from "./details.ts";
 import { descriptionOf, entryOf, jokeKeyOfEvent } from "./event-entries.ts";

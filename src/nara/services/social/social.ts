@@ -35,8 +35,8 @@ import {
 import { builtInService } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
 import { type Delivery, directService, type TeaseDelivery } from "../gossip/direct.ts";
+import type { NeighbourChange } from "../presence/neighbourhood.ts";
 import { presenceService } from "../presence/presence.ts";
-import type { Sighting } from "../presence/state.ts";
 import {
   createTeaseCooldown,
   isAboutUptime,
@@ -165,7 +165,7 @@ export const socialService = builtInService({
       if (!isSaid && mayTease(target) && mayTeaseNow()) void teaseByItself(target, reason);
     };
 
-    const considerTease = ({ before, after }: Sighting): void => {
+    const considerTease = ({ before, after }: NeighbourChange): void => {
       const target = after.name;
       if (before === undefined || target === me.name) return;
       const nowMs = clock.monotonicMs();

@@ -4,7 +4,7 @@ import {
   answersPerMinute,
   createHowdyCoordinator,
   drawTurn,
-} from "./howdy-coordinator.ts";
+} from "./howdy-responder.ts";
 
 const howdyFrom = (from: string, to = "bob") => ({ from, to, neighbours: [{ name: `${from}2` }] });
 

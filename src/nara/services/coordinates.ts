@@ -5,15 +5,16 @@
  * the round trip includes the way through it. (docs/reference/protocol/presence-and-life.md §6)
  */
 
-import { maxCoordinateMs } from "../../base/limits.ts";
-import { secondsOf } from "../../base/nanoseconds.ts";
-import type { Random } from "../../base/ports.ts";
-import { ping } from "../../events/ping.ts";
-import type { Coordinate } from "../../identity/barrio.ts";
-import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
-import { distanceMs } from "../../projections/proximity.ts";
-import { builtInService, type ServiceContext } from "../../runtime/service.ts";
-import { presenceService } from "../presence/presence.ts";
+import { maxCoordinateMs } from "../base/limits.ts";
+import { secondsOf } from "../base/nanoseconds.ts";
+import type { Random } from "../base/ports.ts";
+import { ping } from "../events/ping.ts";
+import type { Coordinate } from "../identity/barrio.ts";
+import { isOnline, type Neighbour } from "../neighbours/neighbour.ts";
+import { isPossibleCoordinate } from "../neighbours/status.ts";
+import { distanceMs } from "../projections/proximity.ts";
+import { builtInService, type ServiceContext } from "../runtime/service.ts";
+import { presenceService } from "./presence/presence.ts";
 
 export const coordinatesService = builtInService({
   name: "coordinates",
@@ -92,7 +93,7 @@ const canPing = ({ mesh }: ServiceContext, neighbour: Neighbour): boolean =>
  */
 async function fetchPlace({ mesh }: ServiceContext, name: string): Promise<Coordinate | undefined> {
   const answer = await mesh.client.fetchCoordinates(name);
-  return answer.ok && answer.value !== undefined && isOnTheMap(answer.value)
+  return answer.ok && answer.value !== undefined && isPossibleCoordinate(answer.value)
     ? answer.value
     : undefined;
 }
@@ -101,7 +102,7 @@ async function fetchPlace({ mesh }: ServiceContext, name: string): Promise<Coord
 const roundToTenths = (ms: number): number => Math.round(ms * 10) / 10;
 
 /** The first ping is sent this long after the start. Then one is sent in each period (§6). */
-export const firstPingMs = 30_000;
+const firstPingMs = 30_000;
 export const pingPeriodMs = 30_000;
 
 /**
@@ -205,10 +206,6 @@ export const clampToMap = ({ x, y, height, error }: Coordinate): Coordinate => (
   height: Math.min(maxCoordinateMs, height),
   error,
 });
-
-/** Whether other naras accept this place. */
-export const isOnTheMap = ({ x, y, height, error }: Coordinate): boolean =>
-  [Math.abs(x), Math.abs(y), height, error].every((ms) => ms >= 0 && ms <= maxCoordinateMs);
 
 interface Direction {
   readonly x: number;
