@@ -20,7 +20,7 @@ import { pingAnswer } from "../../src/nara/mesh/endpoints/peer-info.ts";
 import { nameHeader, signRequest, signResponse } from "../../src/nara/mesh/wire/auth.ts";
 import { jsonAnswer, jsonText, notFound, successAnswer } from "../../src/nara/mesh/wire/http.ts";
 import { type MeshPath, meshRequests, meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
-import { pingPeriodMs } from "../../src/nara/services/coordinates.ts";
+import { pingPeriodMs } from "../../src/nara/services/coordinates/coordinates.ts";
 import {
   firstRoundDelayMs,
   receiverCount,

@@ -8,7 +8,7 @@ import { createMeshRouter } from "./mesh/router.ts";
 import type { Neighbour } from "./neighbours/neighbour.ts";
 import type { Runtime } from "./runtime/runtime.ts";
 import type { NaraSettings } from "./runtime/settings.ts";
-import { coordinatesService } from "./services/coordinates.ts";
+import { coordinatesService } from "./services/coordinates/coordinates.ts";
 import { gossipService } from "./services/gossip/gossip.ts";
 import { historyService } from "./services/history/history.ts";
 import { postcardsService } from "./services/postcards/postcards.ts";

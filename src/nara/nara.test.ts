@@ -1,10 +1,17 @@
 import { expect, onTestFinished, test } from "vitest";
-import { createNetwork, type Network, onlineStates } from "../../tests/support/network.ts";
+import { createNetwork, type Network, onlineStates, seedOf } from "../../tests/support/network.ts";
 import * as spanish from "../locales/es/nara.ts";
 import { msOf, secondsOf } from "./base/nanoseconds.ts";
 import { english } from "./base/texts.ts";
+import { encodeBase64 } from "./codec/base64.ts";
 import { fromUtf8 } from "./codec/utf8.ts";
-import { newSyncEvent } from "./events/sync-event.ts";
+import {
+  actorOf,
+  namesIn,
+  newSyncEvent,
+  type SyncEvent,
+  signSyncEvent,
+} from "./events/sync-event.ts";
 import { memoryProfile } from "./identity/host.ts";
 import type { Nara } from "./nara.ts";
 import { addEvent } from "./testing/add-event.ts";
@@ -31,6 +38,18 @@ async function passUntil(
     await clock.pass({ ms: stepMs });
   }
   expect(isDone()).toBe(true);
+}
+
+const keyPairOf = (name: string) => crypto.keyPair(seedOf(name));
+const publicKeyOf = (name: string): string => encodeBase64(keyPairOf(name).publicKey);
+
+/** Imports events, each signed by its actor. The nara knows all naras that they name. */
+async function receive(nara: Nara, events: readonly SyncEvent[]): Promise<void> {
+  for (const name of events.flatMap(namesIn)) nara.runtime.keyring.pin(name, "", publicKeyOf(name));
+  const signed = events.map((event) =>
+    signSyncEvent(event, actorOf(event), keyPairOf(actorOf(event))),
+  );
+  expect((await nara.remember(signed)).added).toBe(events.length);
 }
 
 test("two naras meet: hey_there, howdy, newspapers, and each lists the other", async () => {
@@ -276,10 +295,12 @@ test("old memories that come back are no news, but are remembered", async () => 
   const alice = join("alice");
   await clock.pass({ seconds: 20 });
   const chau = (agoS: bigint) =>
-    newSyncEvent("chau", clock.nowNs() - agoS * 1_000_000_000n, { From: "ann", PublicKey: "k" });
+    newSyncEvent("chau", clock.nowNs() - agoS * 1_000_000_000n, {
+      From: "ann",
+      PublicKey: publicKeyOf("ann"),
+    });
   const [old, fresh] = [chau(4000n), chau(3000n)];
-  addEvent(alice.runtime.ledger, old);
-  addEvent(alice.runtime.ledger, fresh);
+  await receive(alice, [old, fresh]);
   const ids = alice.view().timeline.map(({ id }) => id);
   expect([ids.includes(old.id), ids.includes(fresh.id)]).toEqual([false, true]);
   const query = { kinds: ["chau"], name: "ann", words: "", cursor: "", limit: 9 };
@@ -303,8 +324,7 @@ test("the timeline shows events at the time when they happened, and the same new
       importance: 3n,
       start_time: nowNs / 1_000_000_000n - 3600n,
     });
-  for (const event of [report("bob", 20n), report("carol", 18n)])
-    addEvent(alice.runtime.ledger, event);
+  await receive(alice, [report("bob", 20n), report("carol", 18n)]);
   const { timeline } = alice.view();
   const aboutZoe = timeline.filter(({ text }) => text.includes("zoe"));
   expect(aboutZoe.map(({ atMs }) => atMs)).toEqual([msOf(nowNs) - 20 * 60_000]);
@@ -322,14 +342,14 @@ test("the timeline says once that a nara has left, however many neighbours notic
       target,
       reason: "offline",
     });
-  const chau = newSyncEvent("chau", clock.nowNs(), { From: "zoe" });
+  const chau = newSyncEvent("chau", clock.nowNs(), { From: "zoe", PublicKey: publicKeyOf("zoe") });
   const reports = [
     left("bob", "zoe"),
     left("carol", "zoe"),
     left("bob", "yan"),
     left("zoe", "yan"),
   ];
-  for (const event of [chau, ...reports]) addEvent(alice.runtime.ledger, event);
+  await receive(alice, [chau, ...reports]);
   const news = alice.view().timeline.filter(({ about }) => about === "zoe" || about === "yan");
   expect(news.map(({ text }) => text)).toEqual(["zoe says chau", "yan has left"]);
 });

@@ -4,7 +4,7 @@
  */
 import { expect } from "vitest";
 import { distanceMs } from "../../src/nara/projections/proximity.ts";
-import { moveByPing } from "../../src/nara/services/coordinates.ts";
+import { moveByPing } from "../../src/nara/services/coordinates/coordinates.ts";
 import { coverSections, testCases } from "./support.ts";
 
 /** [x, y, height, error] */

@@ -3,11 +3,11 @@
 import { builtInService, type Service } from "../runtime/service.ts";
 import type { CommandsOf, ViewsOf } from "../runtime/service-api.ts";
 import { abuseReportsService } from "./abuse-reports.ts";
-import { acquaintancesService } from "./acquaintances.ts";
+import { acquaintancesService } from "./acquaintances/acquaintances.ts";
 import { backupService } from "./backup.ts";
 import { checkpointsService } from "./checkpoints/checkpoints.ts";
 import { connectivityService } from "./connectivity.ts";
-import { coordinatesService } from "./coordinates.ts";
+import { coordinatesService } from "./coordinates/coordinates.ts";
 import { dreamsService } from "./dreams/dreams.ts";
 import { friendsService } from "./friends/friends.ts";
 import { directService } from "./gossip/direct.ts";

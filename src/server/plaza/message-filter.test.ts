@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Coordinate } from "../../nara/identity/barrio.ts";
-import { moveByPing, startingPlace } from "../../nara/services/coordinates.ts";
+import { moveByPing, startingPlace } from "../../nara/services/coordinates/coordinates.ts";
 import { createSeededRandom } from "../../nara/testing/seeded-random.ts";
 import { stopsGoNaras } from "./message-filter.ts";
 

@@ -27,7 +27,7 @@ import { type EventPayload, eventKinds } from "../../nara/events/sync-event.ts";
 import type { Coordinate } from "../../nara/identity/barrio.ts";
 import { highestBuzz, lowestBuzz } from "../../nara/neighbours/buzz.ts";
 import { coordinatesOnWire } from "../../nara/neighbours/status.ts";
-import { maxError } from "../../nara/services/coordinates.ts";
+import { maxError } from "../../nara/services/coordinates/coordinates.ts";
 import { noticeTopic } from "../../nara/services/postcards/notice.ts";
 import { howdyTopic } from "../../nara/services/presence/howdy.ts";
 import { newspaperTopic } from "../../nara/services/presence/newspaper.ts";

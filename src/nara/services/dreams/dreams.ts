@@ -16,7 +16,7 @@ import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";
 import type { UserData } from "../../user-data/user-data.ts";
-import { countPresents } from "../acquaintances.ts";
+import { countPresents } from "../acquaintances/acquaintances.ts";
 import { isBlocked, listFriends } from "../friends/contacts.ts";
 import { messages } from "../friends/conversations.ts";
 import { presenceService } from "../presence/presence.ts";

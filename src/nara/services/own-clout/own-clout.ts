@@ -141,7 +141,7 @@ export const ownCloutService = builtInService({
       });
     };
 
-    presence.onNeighbourChange(({ after }) => neighbourChanged(after.name));
+    presence.onNeighbourChange(neighbourChanged);
     const stopReading = nara.ledger.onAdd(({ event }) => {
       if (state === "off") return;
       const contribution = projections.clout.contributionOf(event, nowS());

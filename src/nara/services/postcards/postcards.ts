@@ -30,7 +30,7 @@ import type { Postcard } from "../../mesh/wire/protocol.ts";
 import { canCall, isExpectedToStayOnline } from "../../neighbours/neighbour.ts";
 import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
-import { coordinatesService } from "../coordinates.ts";
+import { coordinatesService } from "../coordinates/coordinates.ts";
 import type { Delivery } from "../gossip/direct.ts";
 import { presenceService } from "../presence/presence.ts";
 import { socialService } from "../social/social.ts";

@@ -43,7 +43,7 @@ async function startBob() {
     const signature = sign(isForged ? "something else" : howdyText(unsigned));
     return publish(howdyTopic, encodeHowdy({ ...unsigned, signature }));
   };
-  return { bob, announce, newspaper, howdy };
+  return { clock, bob, announce, newspaper, howdy };
 }
 
 test("a hey_there without a mesh address keeps the old one, and its unsigned id is ignored", async () => {
@@ -67,7 +67,7 @@ test("the Status in a howdy replaces nothing that its sender has signed, and its
 });
 
 test("a howdy with an invalid signature changes no belief", async () => {
-  const { bob, announce, howdy } = await startBob();
+  const { clock, bob, announce, howdy } = await startBob();
   const { startTimeS } = bob.life();
   const status = { version: "1", flair: "🍀", meshIp: "100.64.0.66" };
   expect(await howdy(status, true)).toBeUndefined();
@@ -75,9 +75,11 @@ test("a howdy with an invalid signature changes no belief", async () => {
   const alice = await announce("hey-there", {});
   expect(await howdy(status, true)).toEqual(alice);
   expect(bob.runtime.mesh.peers.addressesOf("alice")).toEqual([]);
+  await clock.pass({ seconds: 6 });
   expect(bob.life().startTimeS).toBe(startTimeS);
   // The same howdy counts once it is signed.
   expect((await howdy(status))?.status.flair).toBe("🍀");
+  await clock.pass({ seconds: 6 });
   expect(bob.life().startTimeS).toBe(1000);
 });
 

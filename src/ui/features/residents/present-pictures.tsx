@@ -1,7 +1,7 @@
 /** The drawings of the presents, three for each character, on a grid of 64 by 64. */
 import { For } from "solid-js";
 import type { CharacterId } from "../../../nara/identity/looks.ts";
-import type { StoryPart } from "../../../nara/services/acquaintances.ts";
+import type { StoryPart } from "../../../nara/services/acquaintances/acquaintances.ts";
 
 /** The attributes of an SVG path. By default, it has an outline and no fill. */
 interface Stroke {

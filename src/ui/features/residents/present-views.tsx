@@ -2,7 +2,10 @@
 import { createMemo, createSignal, For, Show } from "solid-js";
 import { withTarget } from "../../../nara/events/quips.ts";
 import type { CharacterId } from "../../../nara/identity/looks.ts";
-import type { CharacterView, StoryPart } from "../../../nara/services/acquaintances.ts";
+import type {
+  CharacterView,
+  StoryPart,
+} from "../../../nara/services/acquaintances/acquaintances.ts";
 import { usePage } from "../../base/page-context.ts";
 import { createAnswer, Refusal } from "../../components/answer.tsx";
 import { Face } from "../../components/creature.tsx";

@@ -5,11 +5,11 @@
  */
 
 import * as v from "valibot";
-import { type CharacterId, characterName, characters } from "../identity/looks.ts";
-import { builtInService } from "../runtime/service.ts";
-import { command } from "../runtime/service-api.ts";
-import { collection } from "../user-data/records.ts";
-import type { UserData } from "../user-data/user-data.ts";
+import { type CharacterId, characterName, characters } from "../../identity/looks.ts";
+import { builtInService } from "../../runtime/service.ts";
+import { command } from "../../runtime/service-api.ts";
+import { collection } from "../../user-data/records.ts";
+import type { UserData } from "../../user-data/user-data.ts";
 
 export interface AcquaintancesView {
   /** The number of opened presents. */

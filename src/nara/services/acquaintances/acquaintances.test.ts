@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { type CharacterId, characters } from "../identity/looks.ts";
-import type { Nara } from "../nara.ts";
-import { createIdleNara } from "../testing/idle-nara.ts";
-import { syncSetting } from "../user-data/records.ts";
+import { type CharacterId, characters } from "../../identity/looks.ts";
+import type { Nara } from "../../nara.ts";
+import { createIdleNara } from "../../testing/idle-nara.ts";
+import { syncSetting } from "../../user-data/records.ts";
 import { countPresents } from "./acquaintances.ts";
 
 const pimOf = (nara: Nara) => nara.view().acquaintances.characters[0];

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { maxCoordinateMs } from "../base/limits.ts";
-import { averageRtt } from "../neighbours/life-record.ts";
-import { distanceMs } from "../projections/proximity.ts";
-import { createSeededRandom } from "../testing/seeded-random.ts";
+import { maxCoordinateMs } from "../../base/limits.ts";
+import { averageRtt } from "../../neighbours/life-record.ts";
+import { distanceMs } from "../../projections/proximity.ts";
+import { createSeededRandom } from "../../testing/seeded-random.ts";
 import {
   chooseNextPing,
   clampToMap,
