@@ -2,8 +2,8 @@
  * Measures the ledger: adding events, recognising duplicates, and evicting events when it is full.
  */
 
+import { alreadyChecked, type CheckedEvent } from "../src/nara/ledger/event-trust.ts";
 import { createLedger, type Ledger } from "../src/nara/ledger/ledger.ts";
-import { alreadyChecked, type CheckedEvent } from "../src/nara/ledger/ledger-types.ts";
 import { addAll } from "./add-all.ts";
 import { decodeAgain, mixWithFakeSignatures } from "./event-mix.ts";
 import { median } from "./report.ts";

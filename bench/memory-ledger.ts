@@ -1,7 +1,7 @@
 /** Reports the speed of the ledger in Node and in Chromium, and the memory that it uses. */
 import { setTimeout } from "node:timers/promises";
+import { alreadyChecked } from "../src/nara/ledger/event-trust.ts";
 import { createLedger, type Ledger } from "../src/nara/ledger/ledger.ts";
-import { alreadyChecked } from "../src/nara/ledger/ledger-types.ts";
 import { addAll } from "./add-all.ts";
 import { mixWithFakeSignatures } from "./event-mix.ts";
 import type { LedgerMeasurements } from "./ledger-measurements.ts";

@@ -1,8 +1,8 @@
 /** Measures drawing a sample of 5000 events from a long memory, for a nara that starts. */
 import { createSystemRandom } from "../src/adapters/random.ts";
 import { isAlwaysSampled, type SyncEvent } from "../src/nara/events/sync-event.ts";
+import { alreadyChecked } from "../src/nara/ledger/event-trust.ts";
 import { createLedger } from "../src/nara/ledger/ledger.ts";
-import { alreadyChecked } from "../src/nara/ledger/ledger-types.ts";
 import { sampleEvents } from "../src/nara/sync/sample.ts";
 import { addAll } from "./add-all.ts";
 import { mixWithFakeSignatures } from "./event-mix.ts";

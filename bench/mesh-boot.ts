@@ -96,7 +96,7 @@ export async function reportBoot(isSmall: boolean): Promise<void> {
 
 /**
  * Whether every nara keeps the event and passes it on. No nara passes on the observations of a nara
- * that is not trusted (sync/shareable-events.ts). A ledger keeps only five pings for each target. Some
+ * that is not trusted (ledger/event-store.ts). A ledger keeps only five pings for each target. Some
  * personalities ignore social events, and the residents get random personalities.
  */
 function canTravel(event: SyncEvent): boolean {

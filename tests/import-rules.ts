@@ -158,7 +158,7 @@ const layers: readonly Layer[] = [
   },
   {
     folder: "src/nara/",
-    rule: "the nara imports itself, its English texts, #sha256, noble and valibot: no DOM, no Node, no adapter",
+    rule: "the nara imports itself, its English texts, #sha256, noble, scure and valibot: no DOM, no Node, no adapter",
     mayImport: (target) =>
       startsWithAny(target, "src/nara/") ||
       isOneOf(
@@ -169,6 +169,7 @@ const layers: readonly Layer[] = [
         "@noble/ciphers",
         "@noble/curves",
         "@panva/hpke-noble",
+        "@scure/base",
         "hpke",
         "valibot",
       ),

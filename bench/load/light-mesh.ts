@@ -30,8 +30,11 @@ import {
 import { jobs, latestFromGuide } from "../../src/nara/services/history/policy.ts";
 import type { PullJob } from "../../src/nara/services/history/pull.ts";
 import { runInTurns } from "../../src/nara/sync/event-list.ts";
-import { eventsForRequest } from "../../src/nara/sync/shareable-events.ts";
-import { readSyncRequest, writeSyncAnswer } from "../../src/nara/sync/sync-request.ts";
+import {
+  eventsForRequest,
+  readSyncRequest,
+  writeSyncAnswer,
+} from "../../src/nara/sync/sync-request.ts";
 import { readSyncResponse } from "../../src/nara/sync/sync-response.ts";
 import { writeZine, zineSpanNs } from "../../src/nara/sync/zine.ts";
 import { chattinessOf, type LightNara, othersOf, signedBy } from "./light-nara.ts";

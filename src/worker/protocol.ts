@@ -4,7 +4,6 @@
  */
 import type { CommandName } from "./host/commands.ts";
 
-export { compareHands, handIcons, hands } from "../nara/base/hands.ts";
 export {
   maxNoteBytes,
   maxWaitForFirstReportMs,
@@ -13,7 +12,7 @@ export {
 } from "../nara/base/limits.ts";
 export { maxGuides } from "../nara/base/ports.ts";
 export { nicknameLimit, postcardLimit } from "../nara/codec/written-text.ts";
-export { jokeKeyOfIndex, stamps } from "../nara/events/social-reasons.ts";
+export { compareHands, handIcons, hands, jokeKeyOfIndex, stamps } from "../nara/events/gestures.ts";
 export { maxMemoryEvents, minMemoryEvents } from "../nara/identity/host.ts";
 export { founderOf, trendNameOf } from "../nara/identity/looks.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { nsPerS } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
+import { formatAttestation } from "../../src/nara/events/checkpoint.ts";
 import { encodeSyncEvent, newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { votesPerMinuteOfGroup } from "../../src/nara/services/checkpoints/checkpoints.ts";
@@ -12,7 +13,6 @@ import {
   type Attestation,
   type Figures,
   type Proposal,
-  signedText,
   toCheckpoint,
   toObservation,
 } from "../../src/nara/services/checkpoints/messages.ts";
@@ -46,7 +46,10 @@ function freeKey({ broker, clock }: Network, name: string, id = `id-of-${name}`)
   const publish = (topic: string, bytes: Uint8Array): void =>
     broker.inject(`nara/${topic}`, bytes, { from: name });
   const publishSigned = <Said extends Attestation>(topic: string, said: Said): Said => {
-    const signed = { ...said, signature: encodeBase64(keyPair.sign(utf8(signedText(said)))) };
+    const signed = {
+      ...said,
+      signature: encodeBase64(keyPair.sign(utf8(formatAttestation(said)))),
+    };
     const json = JSON.stringify(signed, (_, it) => (typeof it === "bigint" ? Number(it) : it));
     publish(topic, utf8(json));
     return signed;

@@ -4,6 +4,7 @@ import type { DropReason } from "../../src/nara/base/drops.ts";
 import type { Outcome } from "../../src/nara/base/outcome.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
+import { formatAttestation } from "../../src/nara/events/checkpoint.ts";
 import { encodeSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import { unknownLife } from "../../src/nara/life/fold.ts";
 import { chainOf } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
@@ -12,7 +13,6 @@ import {
   type CheckpointVote,
   type Proposal,
   proposal,
-  signedText,
   toObservation,
   vote,
 } from "../../src/nara/services/checkpoints/messages.ts";
@@ -147,7 +147,7 @@ export function proposalBy(subject: SigningNara, changes: Changes<Proposal> = {}
 /** Replaces the signature with one by this nara. */
 export const signAs = <Said extends Attestation>(by: SigningNara, said: Said): Said => ({
   ...said,
-  signature: encodeBase64(by.keyPair.sign(utf8(signedText(said)))),
+  signature: encodeBase64(by.keyPair.sign(utf8(formatAttestation(said)))),
 });
 
 const encode = (said: Proposal | CheckpointVote): string => {

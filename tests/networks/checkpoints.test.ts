@@ -2,7 +2,6 @@
  * Eight naras vote about a checkpoint of one of them
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §5, Weaknesses 1 to 3).
  */
-
 import { expect, test } from "vitest";
 import type { KeyPair, Plaza } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
@@ -14,6 +13,7 @@ import { type CheckpointVote, signedText } from "../../src/nara/services/checkpo
 import type { CheckpointView } from "../../src/nara/view/view.ts";
 import { faultsOf } from "../support/fit-to-send.ts";
 import { createNetwork, type Network, realCrypto, seedOf } from "../support/network.ts";
+import { formatAttestation } from "../../src/nara/events/checkpoint.ts";
 
 const others = ["bob", "carol", "dave", "erin", "frank", "grace"];
 const startS = 1_800_000_000n;
@@ -257,7 +257,7 @@ function joinAsLiar(name: string) {
         start_time: BigInt(observation.start_time),
       },
     } as CheckpointVote;
-    said.signature = encodeBase64(keyPair.sign(utf8(signedText(vote))));
+    said.signature = encodeBase64(keyPair.sign(utf8(formatAttestation(vote))));
     return utf8(JSON.stringify(said));
   };
   return (network: Network): Nara => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Hand } from "../../src/nara/base/hands.ts";
+import type { Hand } from "../../src/nara/events/gestures.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createNetwork } from "../support/network.ts";

@@ -12,9 +12,9 @@ import {
   type JsonRefusal,
   jsonKindOf,
   jsonReader,
+  nextElement,
   peek,
   plazaLimits,
-  readArray,
   readEnd,
   readLiteral,
   readNumber,
@@ -95,7 +95,7 @@ function readAny(reader: JsonReader): JsonValue {
       return readAnyObject(reader);
     case "array": {
       const list: JsonValue[] = [];
-      readArray(reader, () => list.push(readAny(reader)));
+      while (nextElement(reader, list.length)) list.push(readAny(reader));
       return list;
     }
     case "string":

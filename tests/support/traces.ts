@@ -1,5 +1,5 @@
 /** Searches stored bytes for a nara, in every encoding that a store or its values might use. */
-import { decodeBase58, encodeBase58 } from "../../src/nara/codec/base58.ts";
+import { base58 } from "@scure/base";
 
 export interface TracedNara {
   readonly name: string;
@@ -16,9 +16,9 @@ export function tablesWithTraces(
   contents: Readonly<Record<string, string>>,
   { name, id, publicKey }: TracedNara,
 ): string[] {
-  const needles = [Buffer.from(name), decodeBase58(id)!, Buffer.from(publicKey, "base64")].flatMap(
+  const needles = [Buffer.from(name), base58.decode(id), Buffer.from(publicKey, "base64")].flatMap(
     (bytes) => [
-      encodeBase58(bytes),
+      base58.encode(bytes),
       ...(["latin1", "hex", "base64", "base64url"] as const).map((encoding) =>
         Buffer.from(bytes).toString(encoding).replace(/=+$/, ""),
       ),

@@ -3,11 +3,11 @@
  */
 
 import { createHash, createPublicKey, verify } from "node:crypto";
+import { base58 } from "@scure/base";
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import type { Outcome } from "../../src/nara/base/outcome.ts";
 import type { KeyPair, SignatureClaim } from "../../src/nara/base/ports.ts";
-import { decodeBase58 } from "../../src/nara/codec/base58.ts";
 import { decodeBase64 } from "../../src/nara/codec/base64.ts";
 import { decodeGo, decodeGoStream, encodeGo, type GoType } from "../../src/nara/codec/go-types.ts";
 import type { JsonLimits } from "../../src/nara/codec/json-reader.ts";
@@ -245,7 +245,7 @@ function expectRow(row: object, actual: { readonly [key: string]: unknown }): vo
 }
 
 function keyPairOf(soul: string): KeyPair {
-  const seed = decodeBase58(soul)?.subarray(0, 32) ?? new Uint8Array();
+  const seed = base58.decode(soul).subarray(0, 32);
   return createNobleCrypto().keyPair(seed);
 }
 

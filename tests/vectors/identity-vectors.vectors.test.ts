@@ -5,7 +5,7 @@ import { expect } from "vitest";
 import { goFixed } from "../../src/nara/codec/go-format.ts";
 import { reencodeRfc3339 } from "../../src/nara/codec/go-time.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
-import { attestationText } from "../../src/nara/identity/attestation.ts";
+import { formatAttestation, naraObservation } from "../../src/nara/events/checkpoint.ts";
 import { auraOf } from "../../src/nara/identity/aura.ts";
 import { barrioOf, cellIndex, vibeOf } from "../../src/nara/identity/barrio.ts";
 import { createGoRand } from "../../src/nara/identity/go-rand.ts";
@@ -189,17 +189,20 @@ function checkAttestation(vector: AttestationVector): void {
     lastSeen = "",
   ] = parts.exec(vector.content) ?? [];
   const attested = {
-    attesterId,
-    subjectId,
-    asOfS: Number(asOfS),
-    restarts: Number(restarts),
-    totalUptimeS: Number(uptime),
-    startTimeS: Number(start),
-    lastSeenCheckpointId: lastSeen,
+    attester_id: attesterId,
+    subject_id: subjectId,
+    as_of_time: BigInt(asOfS ?? 0),
+    observation: {
+      ...naraObservation.zero(),
+      restarts: BigInt(restarts ?? 0),
+      total_uptime: BigInt(uptime ?? 0),
+      start_time: BigInt(start ?? 0),
+    },
+    last_seen_checkpoint_id: lastSeen,
   };
-  const text = attestationText({ ...attested, version: Number(version) });
+  const text = formatAttestation({ ...attested, version: BigInt(version ?? 0) });
   expect(text).toBe(vector.content);
-  if (version === "1") expect(attestationText({ ...attested, version: 0 })).toBe(text);
+  if (version === "1") expect(formatAttestation({ ...attested, version: 0n })).toBe(text);
   if (vector.signatureByAlice !== undefined) {
     expect(signText(seedOfId(attesterId), text)).toBe(vector.signatureByAlice);
   }

@@ -13,7 +13,12 @@ import {
   vibeOf,
 } from "../../src/nara/identity/barrio.ts";
 import { flairOf, personalFlair } from "../../src/nara/identity/flair.ts";
-import { type MemoryMode, memoryModeForRam, memoryProfile } from "../../src/nara/identity/host.ts";
+import {
+  type MemoryMode,
+  memoryModeForRam,
+  memoryProfile,
+  noBadges,
+} from "../../src/nara/identity/host.ts";
 import { gemstoneOf } from "../../src/nara/identity/identity.ts";
 import { isBoundTo, parseSoul } from "../../src/nara/identity/soul.ts";
 import { barrios } from "../../src/nara/identity/words.ts";
@@ -223,6 +228,7 @@ function checkFlair(vector: FlairVector): void {
     gemstone: gemstoneOf(name, soulText),
     personalFlair: personalFlair(name, sociability),
     host: {
+      ...noBadges,
       hostname: vector.hostname,
       raspberryPi: vector.raspberryPi,
       nixOs: vector.nixos,

@@ -15,7 +15,7 @@ import {
   type SyncEvent,
   targetOf,
 } from "../../src/nara/events/sync-event.ts";
-import { importanceOf } from "../../src/nara/ledger/sample-pool.ts";
+import { importanceOf } from "../../src/nara/ledger/event-store.ts";
 import { createDumpReader, dumpLines } from "../../src/nara/sync/dump.ts";
 import { partitionSubjects } from "../../src/nara/sync/legacy-ledger.ts";
 import { createWeights, sampleEvents } from "../../src/nara/sync/sample.ts";

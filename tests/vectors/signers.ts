@@ -1,8 +1,8 @@
 /** The signers of the recordings, and signature checks with Node's crypto instead of our code. */
 import { createPublicKey, verify } from "node:crypto";
+import { base58 } from "@scure/base";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import type { KeyPair, SignatureClaim } from "../../src/nara/base/ports.ts";
-import { decodeBase58 } from "../../src/nara/codec/base58.ts";
 import { decodeBase64 } from "../../src/nara/codec/base64.ts";
 
 export interface Signer {
@@ -23,8 +23,8 @@ export interface Person {
 
 /** The 32 bytes of the signing key in a soul. */
 export function seedOf({ soul }: Pick<Signer, "soul">): Uint8Array {
-  const seed = decodeBase58(soul)?.subarray(0, 32);
-  if (seed?.length !== 32) throw new Error("a signer has no soul");
+  const seed = base58.decode(soul).subarray(0, 32);
+  if (seed.length !== 32) throw new Error("a signer has no soul");
   return seed;
 }
 

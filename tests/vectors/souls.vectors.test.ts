@@ -6,6 +6,7 @@ import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
 import { expect } from "vitest";
 import { auraOf } from "../../src/nara/identity/aura.ts";
 import { flairOf } from "../../src/nara/identity/flair.ts";
+import { noBadges } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { isGenericName, nameFromSeed } from "../../src/nara/identity/names.ts";
 import { formatSoul, mintSoulWithGeneratedName, parseSoul } from "../../src/nara/identity/soul.ts";
@@ -110,7 +111,7 @@ function checkSoul(vector: NamedSoulVector): void {
 /** Settings without any effect on the flair. */
 function elsewhere(name: string) {
   return {
-    host: { hostname: `not-${name}`, raspberryPi: false, nixOs: false, kubernetes: false },
+    host: { ...noBadges, hostname: `not-${name}` },
     trend: "",
     trendEmoji: "",
     self: { startTimeS: 0, restarts: 0, lastSeenS: 86_400, lastRestartS: 0 },

@@ -1,5 +1,5 @@
 /** What a nara and its host say. The worker, the server and the library contain only this file. */
-import type { Hand } from "../../nara/base/hands.ts";
+import type { Hand } from "../../nara/events/gestures.ts";
 
 /** The name of each kind of event for people. Only the page uses them, so they are not in the worker. */
 export const kindNames = {

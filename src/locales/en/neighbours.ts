@@ -1,6 +1,6 @@
 /** The neighbours, the page of one nara, games, clout, invitations and friendship. */
 
-import type { Hand } from "../../nara/base/hands.ts";
+import type { Hand } from "../../nara/events/gestures.ts";
 import type { CharacterId } from "../../nara/identity/looks.ts";
 import type { Personality, Score } from "../../nara/view/view.ts";
 import { common } from "./common.ts";

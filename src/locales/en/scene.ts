@@ -255,7 +255,7 @@ export const scene = {
 
 /** What a nara says when it teases. At most twelve words. */
 export const jokes = {
-  /** For teases without a topic. The nara chooses one by the id of the event (src/nara/events/social-reasons.ts). */
+  /** For teases without a topic. The nara chooses one by the id of the event (src/nara/events/gestures.ts). */
   plain: [
     "i found your marbles. i'm keeping them",
     "just checking you still blush",

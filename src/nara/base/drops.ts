@@ -71,27 +71,20 @@ export interface Refusal {
 export const isSuspicious = (reason: string): boolean =>
   suspiciousDrops.some((one) => one === reason);
 
-export interface DropCounters {
-  /** @param count how many were dropped; without it, one */
-  count(reason: DropReason, count?: number): void;
-  of(reason: DropReason): number;
-  onCount(listener: (reason: DropReason) => void): void;
-  /** The reasons that occurred, the most frequent first. */
-  all(): readonly DropCount[];
-  readonly total: number;
-}
+export type DropCounters = ReturnType<typeof createDropCounters>;
 
-export function createDropCounters(log?: ErrorLog): DropCounters {
+export function createDropCounters(log?: ErrorLog) {
   const listeners = createListeners<DropReason>(log);
   const counts = new Map<DropReason, number>();
   return {
-    count(reason, count = 1) {
+    count(reason: DropReason, count = 1): void {
       counts.set(reason, (counts.get(reason) ?? 0) + count);
       listeners.notify(reason);
     },
     onCount: listeners.add,
-    of: (reason) => counts.get(reason) ?? 0,
-    all: () =>
+    of: (reason: DropReason): number => counts.get(reason) ?? 0,
+    /** The reasons that occurred, the most frequent first. */
+    all: (): readonly DropCount[] =>
       [...counts]
         .map(([reason, count]) => ({ reason, count }))
         .sort((a, b) => b.count - a.count || (a.reason < b.reason ? -1 : 1)),

@@ -1,6 +1,10 @@
 /** Schemas that the server API, mail and user data share. */
 import * as v from "valibot";
 
+/** A schema for a safe integer. */
+export const wholeNumber = (min = Number.MIN_SAFE_INTEGER, max = Number.MAX_SAFE_INTEGER) =>
+  v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
+
 /** An Ed25519 public key in canonical base64, so that equal keys are equal strings. */
 export const keySchema = v.pipe(
   v.string(),
@@ -9,9 +13,9 @@ export const keySchema = v.pipe(
 /** 16 bytes in hex, usually random. */
 export const tokenSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/));
 /** Unix milliseconds, within the range of `Date`. */
-export const timeSchema = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(8e15));
+export const timeSchema = wholeNumber(0, 8e15);
 
-const minuteOfDay = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1439));
+const minuteOfDay = wholeNumber(0, 1439);
 export const quietHoursSchema = v.nullable(
   v.object({ fromMinute: minuteOfDay, toMinute: minuteOfDay }),
 );
@@ -28,7 +32,3 @@ export function parseJsonAs<Value>(
 /** The content of a sealed box (runtime/airmail.ts), with its sender's signature in base64. */
 export const signedMailSchema = v.object({ text: v.string(), signature: v.string() });
 export type SignedMail = v.InferOutput<typeof signedMailSchema>;
-
-/** A schema for a safe integer. */
-export const wholeNumber = (min = Number.MIN_SAFE_INTEGER, max = Number.MAX_SAFE_INTEGER) =>
-  v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));

@@ -15,29 +15,6 @@ export const isTrustedTier = (tier: TrustTier): boolean => tier === "trusted" ||
 export const lowestTier = (tierOf: TierOf, names: readonly string[]): TrustTier =>
   trustTiers.find((tier) => names.some((name) => tierOf(name) === tier)) ?? "new";
 
-/**
- * A map of limited size for things that others can create at no cost, such as keys and names. Each
- * entry has a tier of trust.
- *
- * A full store forgets a twentieth of its entries, in this order:
- *
- * 1. Entries of the tier "new", until they have a quarter of the places. The least recently set go first.
- * 2. Entries of the tiers "stayed" and then "trusted". Those with the least time online go first, and of
- *    equal ones the last added.
- *
- * Entries of guides are never forgotten.
- * So a flood displaces only itself and other newcomers, and there is always room for a newcomer.
- */
-export interface TieredStore<Value> {
-  get(key: string): Value | undefined;
-  /** Adds or replaces an entry. Other entries may be forgotten, but never this one. */
-  set(key: string, value: Value): void;
-  delete(key: string): void;
-  /** In the order in which they were added. */
-  entries(): Iterable<readonly [string, Value]>;
-  readonly size: number;
-}
-
 export interface TieredStoreOptions<Value> {
   /** Largest number of entries. */
   readonly max: number;
@@ -60,7 +37,20 @@ const newcomersShare = 1 / 4;
 /** Choosing what to forget reads all entries, so it must not happen for each new one. */
 const evictedShare = 1 / 20;
 
-export function createTieredStore<Value>(options: TieredStoreOptions<Value>): TieredStore<Value> {
+/**
+ * A map of limited size for things that others can create at no cost, such as keys and names. Each
+ * entry has a tier of trust.
+ *
+ * A full store forgets a twentieth of its entries, in this order:
+ *
+ * 1. Entries of the tier "new", until they have a quarter of the places. The least recently set go first.
+ * 2. Entries of the tiers "stayed" and then "trusted". Those with the least time online go first, and of
+ *    equal ones the last added.
+ *
+ * Entries of guides are never forgotten.
+ * So a flood displaces only itself and other newcomers, and there is always room for a newcomer.
+ */
+export function createTieredStore<Value>(options: TieredStoreOptions<Value>) {
   const { max, tierOf, onlineMsOf = () => 0, onEvicted } = options;
   const entries = new Map<string, StoreEntry<Value>>();
   let setCount = 0;
@@ -83,8 +73,9 @@ export function createTieredStore<Value>(options: TieredStoreOptions<Value>): Ti
   };
 
   return {
-    get: (key) => entries.get(key)?.value,
-    set(key, value) {
+    get: (key: string): Value | undefined => entries.get(key)?.value,
+    /** Adds or replaces an entry. Other entries may be forgotten, but never this one. */
+    set(key: string, value: Value): void {
       const known = entries.get(key);
       setCount += 1;
       if (known !== undefined) {
@@ -95,8 +86,9 @@ export function createTieredStore<Value>(options: TieredStoreOptions<Value>): Ti
       if (entries.size >= max) makeRoom();
       entries.set(key, { key, value, setAt: setCount });
     },
-    delete: (key) => void entries.delete(key),
-    *entries() {
+    delete: (key: string): void => void entries.delete(key),
+    /** In the order in which they were added. */
+    *entries(): Iterable<readonly [string, Value]> {
       for (const { key, value } of entries.values()) yield [key, value];
     },
     get size() {

@@ -1,7 +1,5 @@
 /** Standard base64. It accepts the same texts as Go (docs/reference/protocol/identity.md, Traps). */
 
-import { utf8 } from "./utf8.ts";
-
 const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 const invalid = 255;
 const sextets: Uint8Array = (() => {
@@ -104,47 +102,24 @@ const sextetAt = (letters: string, index: number): number =>
 const byteAt = (bytes: Uint8Array, index: number): number => bytes[index] ?? 0;
 const letter = (sextet: number): string => alphabet.charAt(sextet & 63);
 
-const isLetter = (byte: number): boolean =>
-  (byte >= 65 && byte <= 90) ||
-  (byte >= 97 && byte <= 122) ||
-  (byte >= 48 && byte <= 57) ||
-  byte === 43 ||
-  byte === 47;
-const isNewline = (byte: number | undefined): boolean => byte === 10 || byte === 13;
-const padding = 61;
-
 /**
- * Finds the byte at which Go's base64 decoder stops. Go's error message contains its index, and
- * some refusals on the wire contain that message.
- *
- * Index of the first byte that is not allowed in padded standard base64; undefined if `text` is
- * valid.
+ * Finds the byte at which Go's base64 decoder stops; undefined if `text` is valid. Go's error message
+ * contains this index, and some refusals on the wire contain that message. All text before it is
+ * ASCII, so bytes and UTF-16 units have the same indexes.
  */
 export function base64ErrorIndex(text: string): number | undefined {
-  const bytes = utf8(text);
-  let inQuantum = 0;
-  for (let index = 0; index < bytes.length; index++) {
-    const byte = bytes[index] ?? 0;
-    if (isLetter(byte)) inQuantum = (inQuantum + 1) % 4;
-    else if (byte === padding) return paddingErrorIndex(bytes, index, inQuantum);
-    else if (!isNewline(byte)) return index;
+  const end = text.search(/[^A-Za-z0-9+/\r\n]|$/);
+  const lettersInLastGroup = lettersOf(text.slice(0, end)).length % 4;
+  if (end === text.length) return lettersInLastGroup === 0 ? undefined : end - lettersInLastGroup;
+  if (text[end] !== "=" || lettersInLastGroup < 2) return end;
+  let next = skipNewlines(text, end + 1);
+  if (lettersInLastGroup === 2) {
+    if (next === text.length) return next;
+    if (text[next] !== "=") return next - 1;
+    next = skipNewlines(text, next + 1);
   }
-  return inQuantum === 0 ? undefined : bytes.length - inQuantum;
+  return next < text.length ? next : undefined;
 }
 
-/**
- * @param index index of the first `=`
- * @param letters number of letters before it in its group of four
- */
-function paddingErrorIndex(bytes: Uint8Array, index: number, letters: number): number | undefined {
-  if (letters < 2) return index;
-  let next = index + 1;
-  if (letters === 2) {
-    while (isNewline(bytes[next])) next++;
-    if (next === bytes.length) return next;
-    if (bytes[next] !== padding) return next - 1;
-    next++;
-  }
-  while (isNewline(bytes[next])) next++;
-  return next < bytes.length ? next : undefined;
-}
+const skipNewlines = (text: string, start: number): number =>
+  start + text.slice(start).search(/[^\r\n]|$/);

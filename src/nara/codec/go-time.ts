@@ -11,31 +11,20 @@ export interface Rfc3339 {
   readonly offsetMinutes: number;
 }
 
-const shape = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)(?:\.(\d+))?(?:Z|([+-])(\d\d):(\d\d))$/;
-const secondsPerDay = 86_400;
-/** Days from 0000-01-01 to 1970-01-01 in the Gregorian calendar. */
-const daysToEpoch = 719_528;
-const daysPer400Years = 146_097;
+/** The local time in whole seconds, the fraction, and the sign, hours and minutes of the offset. */
+const shape = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d+))?(?:Z|([+-])([01]\d|2[0-3]):([0-5]\d))$/;
 
 /** Undefined if Go would refuse `text`. Digits after the nanoseconds are ignored, as in Go. */
 export function parseRfc3339(text: string): Rfc3339 | undefined {
-  const match = shape.exec(text);
-  if (match === null) return undefined;
-  const part = (index: number): number => Number(match[index] ?? 0);
-  const [year, month, day] = [part(1), part(2), part(3)];
-  const [hour, minute, second] = [part(4), part(5), part(6)];
-  const [offsetHours, offsetRest] = [part(9), part(10)];
-  if (month < 1 || month > 12 || day < 1 || day > daysInMonth(year, month)) return undefined;
-  if (hour > 23 || minute > 59 || second > 59) return undefined;
-  if (offsetHours > 23 || offsetRest > 59) return undefined;
-  const offsetMinutes = (match[8] === "-" ? -1 : 1) * (offsetHours * 60 + offsetRest);
-  const seconds =
-    (daysSinceYear0(year, month, day) - daysToEpoch) * secondsPerDay +
-    hour * 3600 +
-    (minute - offsetMinutes) * 60 +
-    second;
-  const fraction = BigInt((match[7] ?? "").slice(0, 9).padEnd(9, "0"));
-  return { ns: BigInt(seconds) * nsPerS + fraction, offsetMinutes: offsetMinutes + 0 };
+  const [, localTime, digits = "", sign, hours = "0", minutes = "0"] = shape.exec(text) ?? [];
+  if (localTime === undefined) return undefined;
+  const localS = Date.parse(`${localTime}Z`) / 1000;
+  // `Date` accepts 30 February and 24:00 as times of a later day, but Go refuses them.
+  if (formatSeconds(localS) !== localTime) return undefined;
+  const offsetSize = Number(hours) * 60 + Number(minutes);
+  const offsetMinutes = sign === "-" ? 0 - offsetSize : offsetSize;
+  const fraction = BigInt(digits.slice(0, 9).padEnd(9, "0"));
+  return { ns: BigInt(localS - offsetMinutes * 60) * nsPerS + fraction, offsetMinutes };
 }
 
 /**
@@ -44,19 +33,9 @@ export function parseRfc3339(text: string): Rfc3339 | undefined {
  */
 export function formatRfc3339(ns: bigint, offsetMinutes = 0): string | undefined {
   const fraction = ((ns % nsPerS) + nsPerS) % nsPerS;
-  const local = Number((ns - fraction) / nsPerS) + offsetMinutes * 60;
-  const days = Math.floor(local / secondsPerDay);
-  const inDay = local - days * secondsPerDay;
-  const date = dateOf(days + daysToEpoch);
-  if (date.year < 0 || date.year > 9999) return undefined;
-  const digits = fraction.toString().padStart(9, "0").replace(/0+$/, "");
-  const time = [Math.floor(inDay / 3600), Math.floor(inDay / 60) % 60, inDay % 60];
-  return (
-    `${padded(date.year, 4)}-${padded(date.month, 2)}-${padded(date.day, 2)}` +
-    `T${time.map((value) => padded(value, 2)).join(":")}` +
-    (digits === "" ? "" : `.${digits}`) +
-    formatOffset(offsetMinutes)
-  );
+  const localTime = formatSeconds(Number((ns - fraction) / nsPerS) + offsetMinutes * 60);
+  if (localTime === undefined) return undefined;
+  return localTime + formatFraction(fraction, 9) + formatOffset(offsetMinutes);
 }
 
 /** What Go prints after it has read `text`; undefined if it refuses the text. */
@@ -65,38 +44,24 @@ export function reencodeRfc3339(text: string): string | undefined {
   return time === undefined ? undefined : formatRfc3339(time.ns, time.offsetMinutes);
 }
 
+/** Prints Unix seconds as `2026-01-02T03:04:05`. Undefined for NaN, and for years outside 0–9999. */
+function formatSeconds(seconds: number): string | undefined {
+  const date = new Date(seconds * 1000);
+  const year = date.getUTCFullYear();
+  return year >= 0 && year <= 9999 ? date.toISOString().slice(0, -".000Z".length) : undefined;
+}
+
+/** The decimal point and `places` digits, without trailing zeros; "" for zero. */
+const formatFraction = (fraction: bigint, places: number): string =>
+  fraction === 0n ? "" : `.${String(fraction).padStart(places, "0").replace(/0+$/, "")}`;
+
 function formatOffset(offsetMinutes: number): string {
   if (offsetMinutes === 0) return "Z";
   const size = Math.abs(offsetMinutes);
-  return `${offsetMinutes < 0 ? "-" : "+"}${padded(Math.floor(size / 60), 2)}:${padded(size % 60, 2)}`;
+  return `${offsetMinutes < 0 ? "-" : "+"}${twoDigits(Math.floor(size / 60))}:${twoDigits(size % 60)}`;
 }
 
-const padded = (value: number, width: number): string => String(value).padStart(width, "0");
-
-const isLeap = (year: number): boolean => year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0);
-
-function daysInMonth(year: number, month: number): number {
-  if (month === 2) return isLeap(year) ? 29 : 28;
-  return month === 4 || month === 6 || month === 9 || month === 11 ? 30 : 31;
-}
-
-/** Days since 0000-01-01; negative for earlier years. */
-function daysSinceYear0(year: number, month: number, day: number): number {
-  const before = year - 1;
-  let days =
-    year * 365 + Math.floor(before / 4) - Math.floor(before / 100) + Math.floor(before / 400) + 1;
-  for (let earlier = 1; earlier < month; earlier++) days += daysInMonth(year, earlier);
-  return days + day - 1;
-}
-
-function dateOf(days: number): { year: number; month: number; day: number } {
-  let year = Math.floor((days * 400) / daysPer400Years);
-  while (daysSinceYear0(year, 1, 1) > days) year--;
-  while (daysSinceYear0(year + 1, 1, 1) <= days) year++;
-  let month = 12;
-  while (daysSinceYear0(year, month, 1) > days) month--;
-  return { year, month, day: days - daysSinceYear0(year, month, 1) + 1 };
-}
+const twoDigits = (value: number): string => String(value).padStart(2, "0");
 
 const maxInt64 = 2n ** 63n - 1n;
 
@@ -130,8 +95,5 @@ function belowOneSecond(ns: bigint): string {
 /** `value` / 10^`places`, without trailing zeros. */
 function decimal(value: bigint, places: number): string {
   const unit = 10n ** BigInt(places);
-  const fraction = String(value % unit)
-    .padStart(places, "0")
-    .replace(/0+$/, "");
-  return fraction === "" ? String(value / unit) : `${value / unit}.${fraction}`;
+  return `${value / unit}${formatFraction(value % unit, places)}`;
 }

@@ -17,10 +17,10 @@ import {
   type JsonRefusal,
   jsonKindOf,
   jsonReader,
+  nextElement,
   nextMember,
   peek,
   plazaLimits,
-  readArray,
   readEnd,
   readKey,
   readLiteral,
@@ -59,25 +59,32 @@ export interface GoType<Value> {
 
 export type ValueOf<Type> = Type extends GoType<infer Value> ? Value : never;
 
-/** Reads the whole of `text` as one value. */
+/** Reads the whole of `source` as one value. */
 export function decodeGo<Value>(
   type: GoType<Value>,
-  text: string,
+  source: string,
   limits: JsonLimits = plazaLimits,
 ): Outcome<Value, JsonRefusal> {
-  return decode(type, text, limits, readEnd);
+  const reader = jsonReader(source, limits);
+  const value = readInto(type, reader, type.zero());
+  readEnd(reader);
+  return outcomeOf(reader, value);
 }
 
 /**
- * Reads the first value in `text`. Anything may follow, as in HTTP bodies that the reference reads.
+ * Reads the first value in `source`. Anything may follow, as in HTTP bodies that the reference reads.
  */
 export function decodeGoStream<Value>(
   type: GoType<Value>,
-  text: string,
+  source: string,
   limits: JsonLimits = plazaLimits,
 ): Outcome<Value, JsonRefusal> {
-  return decode(type, text, limits, () => undefined);
+  const reader = jsonReader(source, limits);
+  return outcomeOf(reader, readInto(type, reader, type.zero()));
 }
+
+const outcomeOf = <Value>({ refusal }: JsonReader, value: Value): Outcome<Value, JsonRefusal> =>
+  refusal === undefined ? accept(value) : refuse(refusal);
 
 /** Prints `value` as Go does. */
 export const encodeGo = <Value>(type: GoType<Value>, value: Value): string => type.print(value);
@@ -177,10 +184,10 @@ export const list = <Value>(
     if (readNull(reader)) return null;
     if (jsonKindOf(peek(reader)) !== "array") return wrongType(reader, null);
     const values: Value[] = [];
-    readArray(reader, (index) => {
+    for (let index = 0; nextElement(reader, index); index++) {
       if (index > most) skipValue(reader);
       else values.push(readInto(type, reader, previous?.[index] ?? type.zero()));
-    });
+    }
     return values;
   },
   isEmpty: (value) => value === null || value.length === 0,
@@ -197,9 +204,7 @@ export const map = <Value>(type: GoType<Value>): GoType<ReadonlyMap<string, Valu
     if (jsonKindOf(peek(reader)) !== "object") return wrongType(reader, null);
     // A message can repeat a map thousands of times, so the previous one is not copied.
     const values = (previous ?? new Map()) as Map<string, Value>;
-    readObject(reader, (key) => {
-      values.set(key, readInto(type, reader, type.zero()));
-    });
+    readObject(reader, (key) => values.set(key, readInto(type, reader, type.zero())));
     return values;
   },
   isEmpty: (value) => value === null || value.size === 0,
@@ -276,18 +281,6 @@ export const plainMembers = (fields: StructFields): readonly PlainMember[] =>
     omitEmpty: type.omitEmpty === true,
     zero: type.zero,
   }));
-
-function decode<Value>(
-  type: GoType<Value>,
-  source: string,
-  limits: JsonLimits,
-  readRest: (reader: JsonReader) => void,
-): Outcome<Value, JsonRefusal> {
-  const reader = jsonReader(source, limits);
-  const value = readInto(type, reader, type.zero());
-  readRest(reader);
-  return reader.refusal === undefined ? accept(value) : refuse(reader.refusal);
-}
 
 /** Reads one value into `previous`, as a struct does with its fields. */
 export function readInto<Value>(type: GoType<Value>, reader: JsonReader, previous: Value): Value {

@@ -113,11 +113,6 @@ export function readObject(reader: JsonReader, entry: (key: string) => void): vo
   }
 }
 
-/** Calls `element` for each element. `element` must read it. */
-export function readArray(reader: JsonReader, element: (index: number) => void): void {
-  for (let index = 0; nextElement(reader, index); index++) element(index);
-}
-
 /**
  * Reads a string. The reader must stand at its opening quote. Lone surrogates become U+FFFD, as in
  * Go.
@@ -344,36 +339,14 @@ function endOfDigits(reader: JsonReader, start: number): number {
   return end;
 }
 
-const shortEscapes: ReadonlyMap<string, string> = new Map([
-  ['"', '"'],
-  ["\\", "\\"],
-  ["/", "/"],
-  ["b", "\b"],
-  ["f", "\f"],
-  ["n", "\n"],
-  ["r", "\r"],
-  ["t", "\t"],
-]);
-
+/** Resolves the escapes in the text between two quotes. Go and `JSON.parse` accept the same ones. */
 function unescaped(reader: JsonReader, raw: string): string {
-  let value = "";
-  let from = 0;
-  for (let index = raw.indexOf("\\"); index >= 0; index = raw.indexOf("\\", from)) {
-    value += raw.slice(from, index);
-    const short = shortEscapes.get(raw.charAt(index + 1));
-    const hex = raw.slice(index + 2, index + 6);
-    if (short !== undefined) {
-      value += short;
-      from = index + 2;
-    } else if (raw.charAt(index + 1) === "u" && /^[0-9a-fA-F]{4}$/.test(hex)) {
-      value += String.fromCharCode(Number.parseInt(hex, 16));
-      from = index + 6;
-    } else {
-      refuseJson(reader, "malformed");
-      return "";
-    }
+  try {
+    return JSON.parse(`"${raw}"`);
+  } catch {
+    refuseJson(reader, "malformed");
+    return "";
   }
-  return value + raw.slice(from);
 }
 
 /**

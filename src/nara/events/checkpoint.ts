@@ -6,7 +6,6 @@
 import { maxFutureNs, maxRestarts, maxVoters } from "../base/limits.ts";
 import { nsPerS } from "../base/nanoseconds.ts";
 import { float64, int64, list, omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
-import { attestationText as formatAttestation } from "../identity/attestation.ts";
 import { storedEvent } from "./event-kind.ts";
 
 /**
@@ -45,12 +44,6 @@ const payload = struct({
 });
 
 export type CheckpointPayload = ValueOf<typeof payload>;
-
-/** What a checkpoint or a proposal says, and who has signed it. */
-export type SignedFigures = Pick<
-  CheckpointPayload,
-  "subject" | "subject_id" | "as_of_time" | "observation" | "voter_ids"
->;
 
 /**
  * How much a proposal may differ from a voter's figures, inclusive
@@ -158,20 +151,27 @@ export const checkpoint = storedEvent("checkpoint", {
   }),
 });
 
-/**
- * The text that a voter signed, before hashing (docs/reference/protocol/events-and-ledger.md §3, identity.md
- * §9).
- */
-export function attestationText(p: CheckpointPayload, voterId: string): string {
-  const { restarts, total_uptime, start_time } = p.observation;
-  return formatAttestation({
-    version: p.version,
-    attesterId: voterId,
-    subjectId: p.subject_id,
-    asOfS: p.as_of_time,
-    restarts,
-    totalUptimeS: total_uptime,
-    startTimeS: start_time,
-    lastSeenCheckpointId: p.version >= 2n ? p.previous_checkpoint_id : "",
-  });
+/** What a nara signs to confirm the restarts and uptime of another nara, or of itself. */
+type AttestedFields = Pick<
+  CheckpointPayload,
+  "version" | "subject_id" | "as_of_time" | "observation"
+> & { readonly attester_id: string; readonly last_seen_checkpoint_id: string };
+
+/** The text that is signed, before hashing (docs/reference/protocol/identity.md §9). */
+export function formatAttestation(fields: AttestedFields): string {
+  const { attester_id, subject_id, as_of_time, last_seen_checkpoint_id } = fields;
+  const { restarts, total_uptime, start_time } = fields.observation;
+  // Version 0 means version 1: it was used before versions were sent.
+  const version = fields.version === 0n ? 1n : fields.version;
+  const figures = `${restarts}:${total_uptime}:${start_time}`;
+  const text = `attestation:v${version}:${attester_id}:${subject_id}:${as_of_time}:${figures}`;
+  return version === 1n ? text : `${text}:${last_seen_checkpoint_id}`;
 }
+
+/** The text that a voter of this checkpoint has signed (docs/reference/protocol/events-and-ledger.md §3). */
+export const attestationText = (p: CheckpointPayload, voterId: string): string =>
+  formatAttestation({
+    ...p,
+    attester_id: voterId,
+    last_seen_checkpoint_id: p.version >= 2n ? p.previous_checkpoint_id : "",
+  });

@@ -100,7 +100,7 @@ type SetByDeclaration = "type" | "kind";
 type Optional = "mentions" | "freeTexts" | "alwaysSampled";
 
 /** What a kind must declare. The rest has defaults. */
-export type EventKindParts<Payload, PayloadKey extends string> = Omit<
+type EventKindOptions<Payload, PayloadKey extends string> = Omit<
   EventKind<Payload, string, PayloadKey>,
   SetByDeclaration | Optional
 > &
@@ -109,15 +109,15 @@ export type EventKindParts<Payload, PayloadKey extends string> = Omit<
 /** Declares a kind of event: naras store it in their ledgers, and pass it on. */
 export function storedEvent<Payload, const Name extends string, const PayloadKey extends string>(
   kind: Name,
-  parts: EventKindParts<NoInfer<Payload>, PayloadKey> & { readonly payload: GoType<Payload> },
+  options: EventKindOptions<NoInfer<Payload>, PayloadKey> & { readonly payload: GoType<Payload> },
 ): EventKind<Payload, Name, PayloadKey> {
   return {
     type: "event",
     kind,
-    mentions: (payload) => distinctNames(parts.actor(payload), parts.target(payload)),
+    mentions: (payload) => distinctNames(options.actor(payload), options.target(payload)),
     freeTexts: () => [],
     alwaysSampled: () => false,
-    ...parts,
+    ...options,
   };
 }
 

@@ -5,7 +5,7 @@
 
 import { maxRttMs } from "../base/limits.ts";
 import { goFixed } from "../codec/go-format.ts";
-import { float64, omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
+import { float64, omitEmpty, struct, text } from "../codec/go-types.ts";
 import { storedEvent } from "./event-kind.ts";
 
 const payload = struct({
@@ -16,8 +16,6 @@ const payload = struct({
   /** Round trip, ms. */
   rtt: float64,
 });
-
-export type PingPayload = ValueOf<typeof payload>;
 
 export const ping = storedEvent("ping", {
   payloadKey: "ping",

@@ -7,8 +7,8 @@ import type { Texts } from "../base/texts.ts";
 import { omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
 import type { CharacterId } from "../identity/looks.ts";
 import { distinctNames, storedEvent } from "./event-kind.ts";
+import { type Stamp, stamps } from "./gestures.ts";
 import { quip } from "./quips.ts";
-import { type Stamp, stamps } from "./social-reasons.ts";
 
 const payload = struct({
   /** "tease", "observed", "gossip", "observation" or "service". */
@@ -51,9 +51,7 @@ const stillHere = "still-here";
  * it changes nobody's clout. All naras that receive it see the actor ONLINE
  * (docs/reference/protocol/events-and-ledger.md §5 social filter, §8 online and clout).
  */
-export const evidencePayload = (
-  myName: string,
-): Pick<SocialPayload, "type" | "actor" | "target" | "reason"> => ({
+export const evidencePayload = (myName: string) => ({
   type: "observation",
   actor: myName,
   target: myName,
@@ -89,11 +87,7 @@ export const socialAction = ({
 };
 
 /** Like evidence, these events are kept by naras of every personality, and change nobody's clout. */
-export const waveOrStampPayload = (
-  myName: string,
-  target: string,
-  action: WaveOrStamp,
-): Pick<SocialPayload, "type" | "actor" | "target" | "reason"> => ({
+export const waveOrStampPayload = (myName: string, target: string, action: WaveOrStamp) => ({
   type: "observation",
   actor: myName,
   target,
@@ -104,10 +98,7 @@ export const waveOrStampPayload = (
  * A tease that the owner asked for names its actor as the witness too. The field is signed, and the
  * reference keeps it and gives it no meaning, so the tease counts like any other.
  */
-export const ownersTeasePayload = (
-  myName: string,
-  target: string,
-): Pick<SocialPayload, "type" | "actor" | "target" | "reason" | "witness"> => ({
+export const ownersTeasePayload = (myName: string, target: string) => ({
   type: "tease",
   actor: myName,
   target,

@@ -183,12 +183,9 @@ export const isSigned = (event: SyncEvent): boolean => event.emitter !== "" && e
 export const eventId = (event: SyncEvent): string =>
   hashId(`${event.tsNs}:${event.kind}:${contentOf(event)}`);
 
-/** The text whose SHA-256 is signed (§3). */
-const signableText = (event: SyncEvent): string =>
-  `${event.id}:${event.tsNs}:${event.kind}:${event.emitter}:${contentOf(event)}`;
-
-/** The 32 bytes that are signed. */
-export const signedDigest = (event: SyncEvent): Uint8Array => sha256(signableText(event));
+/** The 32 bytes that are signed (§3). */
+export const signedDigest = (event: SyncEvent): Uint8Array =>
+  sha256(`${event.id}:${event.tsNs}:${event.kind}:${event.emitter}:${contentOf(event)}`);
 
 /** The text from which id and signature are computed (§2). */
 export const contentOf = (event: SyncEvent): string => kindOf(event).content(event.payload);
@@ -265,13 +262,8 @@ function readPlainEvent(reader: JsonReader): WireEvent | undefined {
 
 const unsigned = { id: "", emitter: "", emitterId: "", sig: "" };
 
-interface UnpairedFields extends Omit<EventFields<EventKindName>, "payload" | "kind"> {
-  readonly kind: EventKindName;
-  readonly payload: EventPayload;
-}
-
 /** Callers take kind and payload from the same key, but TypeScript cannot see this. */
-const asSyncEvent = (parts: UnpairedFields): SyncEvent => parts as SyncEvent;
+const asSyncEvent = (fields: EventFields<EventKindName>): SyncEvent => fields as SyncEvent;
 
 // ── Fields that no signature covers (docs/reference/protocol/events-and-ledger.md §3) ────────
 

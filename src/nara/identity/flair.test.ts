@@ -1,12 +1,13 @@
 import { expect, test } from "vitest";
 import { type FlairInput, type FlairPeer, flairOf, personalFlair } from "./flair.ts";
+import { noBadges } from "./host.ts";
 
 const calm: FlairInput = {
   name: "m",
   bondValid: true,
   gemstone: "💎",
   personalFlair: "",
-  host: { hostname: "", raspberryPi: false, nixOs: false, kubernetes: false },
+  host: noBadges,
   trend: "",
   trendEmoji: "",
   self: { startTimeS: 50, restarts: 5, lastSeenS: 90_000, lastRestartS: 0 },

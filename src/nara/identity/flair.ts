@@ -6,6 +6,7 @@
 import { hash64 } from "../codec/hash-id.ts";
 import { compareUtf8, utf8 } from "../codec/utf8.ts";
 import { createGoRand } from "./go-rand.ts";
+import type { HostBadges } from "./host.ts";
 import type { OnlineState } from "./looks.ts";
 import { personalFlairPool, pick } from "./words.ts";
 
@@ -25,29 +26,13 @@ export interface FlairPeer {
   readonly life: FlairRecord & { readonly online: OnlineState };
 }
 
-/**
- * The badges of the machine. `browser` and `phone` are additions of this project
- * (docs/reference/differences.md, Social life).
- */
-export interface FlairHost {
-  /** Full host name; "" for none. */
-  readonly hostname: string;
-  readonly raspberryPi: boolean;
-  readonly nixOs: boolean;
-  readonly kubernetes: boolean;
-  /** Runs in a browser. */
-  readonly browser?: boolean;
-  /** Runs on a phone or tablet. */
-  readonly phone?: boolean;
-}
-
 export interface FlairInput {
   readonly name: string;
   readonly bondValid: boolean;
   readonly gemstone: string;
   /** From `personalFlair`. */
   readonly personalFlair: string;
-  readonly host: FlairHost;
+  readonly host: HostBadges;
   /** "" for none. */
   readonly trend: string;
   readonly trendEmoji: string;

@@ -7,14 +7,6 @@
  * keeps no register, and knows only the constants for its first draws.
  */
 
-/** Each call returns the next random number. After {@link maxDraws} of them it throws a RangeError. */
-export interface GoRand {
-  /** 0 … 2⁶³−1. */
-  int63(): bigint;
-  /** @param n 1 … 2³¹−1. @returns 0 … n−1. */
-  intn(n: number): number;
-}
-
 /** The positions in the register that the first draw reads. Each later draw reads those before (§2.4). */
 const firstFeed = 333;
 const firstTap = 606;
@@ -40,8 +32,13 @@ const seedForZero = 89482311;
 /** How many first results of that generator are ignored (§2.2). */
 const discarded = 20;
 
-/** @param seed read as a signed 64-bit number */
-export function createGoRand(seed: bigint): GoRand {
+/**
+ * Each call of a method returns the next random number. After {@link maxDraws} of them it throws a
+ * RangeError.
+ *
+ * @param seed read as a signed 64-bit number
+ */
+export function createGoRand(seed: bigint) {
   const fillers = fillersFrom(BigInt.asIntN(64, seed));
   let draws = 0;
 
@@ -60,12 +57,10 @@ export function createGoRand(seed: bigint): GoRand {
   const int31 = () => Number(int63() >> 32n);
 
   return {
+    /** 0 … 2⁶³−1. */
     int63,
-    intn(n) {
-      const isPowerOfTwo = (n & (n - 1)) === 0;
-      if (isPowerOfTwo) {
-        return int31() & (n - 1);
-      }
+    /** @param n 1 … 2³¹−1. @returns 0 … n−1. */
+    intn(n: number): number {
       const highest = 2 ** 31 - 1 - (2 ** 31 % n);
       let drawn = int31();
       while (drawn > highest) {

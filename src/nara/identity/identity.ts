@@ -14,12 +14,14 @@ import type { Personality } from "./looks.ts";
 import { isGenericName, isValidOwnName, isValidPeerName, nameFromSeed } from "./names.ts";
 import {
   bindSoul,
+  findNonBase58,
   formatSoul,
   isBoundTo,
   mintSoulWithGeneratedName,
   naraId,
   parseSoul,
   type Soul,
+  type SoulRefusal,
 } from "./soul.ts";
 import { gemstones, pick } from "./words.ts";
 
@@ -109,12 +111,10 @@ export function renamedIdentity(present: Identity, name: string, texts: Texts): 
   return accept(createIdentity(bindSoul(seed, name), name));
 }
 
-function soulError(text: string, refusal: "not base58" | "not 40 bytes", { host }: Texts): string {
+function soulError(text: string, refusal: SoulRefusal, { host }: Texts): string {
   if (text === "") return host.emptySoul;
   if (refusal === "not 40 bytes") return host.soulLength(text.length);
-  return host.soulCharacter(
-    [...text].find((character) => !/[1-9A-HJ-NP-Za-km-z]/.test(character)) ?? "",
-  );
+  return host.soulCharacter(findNonBase58(text) ?? "");
 }
 
 const nameError = (name: string, { host }: Texts): string => host.badName(name.slice(0, 80));

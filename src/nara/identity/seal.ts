@@ -56,26 +56,23 @@ export function createVault(seed: Uint8Array, random: Pick<Random, "bytes">): Va
   };
 }
 
-/** Encrypts text to base64 of the nonce followed by the ciphertext. */
-export interface TextCipher {
-  encrypt(plaintext: string): string;
-  /** Undefined if the data is damaged, or was encrypted with another key. */
-  decrypt(data: string): string | undefined;
-}
+export type TextCipher = ReturnType<typeof createTextCipher>;
 
-/** Derives the key from `secret` with HKDF-SHA256, so that each `purpose` has an independent key. */
+/** Derives the key from `secret`, so that each `purpose` has an independent key. */
 export function createTextCipher(
   secret: Uint8Array,
   purpose: string,
   random: Pick<Random, "bytes">,
-): TextCipher {
-  const key = hkdf(sha256, secret, utf8(purpose), utf8("symmetric"), 32);
+) {
+  const key = symmetricKey(secret, purpose);
   return {
-    encrypt(plaintext) {
+    /** Returns base64 of the nonce followed by the ciphertext. */
+    encrypt(plaintext: string): string {
       const nonce = random.bytes(nonceLength);
       return encodeBase64(concatBytes(nonce, seal(key, nonce, utf8(plaintext))));
     },
-    decrypt(data) {
+    /** Undefined if the data is damaged, or was encrypted with another key. */
+    decrypt(data: string): string | undefined {
       const bytes = decodeBase64(data) ?? new Uint8Array();
       const opened = unseal(key, bytes.subarray(0, nonceLength), bytes.subarray(nonceLength));
       return opened.ok ? fromUtf8(opened.value) : undefined;
@@ -86,9 +83,9 @@ export function createTextCipher(
 /** Length of a nonce in bytes. */
 export const nonceLength = 24;
 
-/** @param seed the seed of a soul @returns 32 bytes */
-export function symmetricKey(seed: Uint8Array): Uint8Array {
-  return hkdf(sha256, seed, utf8("nara:stash:v1"), utf8("symmetric"), 32);
+/** Derives 32 bytes with HKDF-SHA256. The default purpose is that of the vault. */
+export function symmetricKey(secret: Uint8Array, purpose = "nara:stash:v1"): Uint8Array {
+  return hkdf(sha256, secret, utf8(purpose), utf8("symmetric"), 32);
 }
 
 /** @param nonce 24 new random bytes; never use a nonce twice with the same key */

@@ -9,9 +9,9 @@ import { hmac } from "@noble/hashes/hmac.js";
 // HKDF and HMAC need the hash of noble. `#sha256` is faster, but has another interface.
 import { sha256 as nobleSha256 } from "@noble/hashes/sha2.js";
 import { concatBytes } from "@noble/hashes/utils.js";
+import { base58 } from "@scure/base";
 import { sha256 } from "#sha256";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
-import { decodeBase58, encodeBase58 } from "../codec/base58.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { nameFromSeed } from "./names.ts";
 
@@ -29,15 +29,19 @@ const tagLength = 8;
 /** 40 bytes never need more characters. Longer text is not decoded. */
 const maxTextLength = 55;
 
+/** The first character that is not in the Bitcoin alphabet of base58. */
+export const findNonBase58 = (text: string): string | undefined =>
+  /[^1-9A-HJ-NP-Za-km-z]/u.exec(text)?.[0];
+
 /** Reads a soul text. White space is not allowed (§1). */
 export function parseSoul(text: string): Outcome<Soul, SoulRefusal> {
   if (text.length > maxTextLength) {
     return refuse("not 40 bytes");
   }
-  const bytes = decodeBase58(text);
-  if (bytes === undefined) {
+  if (findNonBase58(text) !== undefined) {
     return refuse("not base58");
   }
+  const bytes = base58.decode(text);
   if (bytes.length !== seedLength + tagLength) {
     return refuse("not 40 bytes");
   }
@@ -45,7 +49,7 @@ export function parseSoul(text: string): Outcome<Soul, SoulRefusal> {
 }
 
 export function formatSoul(soul: Soul): string {
-  return encodeBase58(soulBytes(soul));
+  return base58.encode(soulBytes(soul));
 }
 
 /** Binds a seed to a name. This is also how a nara gets a new name. */
@@ -74,7 +78,7 @@ export function mintSoulWithGeneratedName(fingerprint: Uint8Array): Soul {
  * The id of a nara: about 44 characters in base58. It differs between naras of the same name (§1).
  */
 export function naraId(soul: Soul, name: string): string {
-  return encodeBase58(sha256(soulBytes(soul), name));
+  return base58.encode(sha256(soulBytes(soul), name));
 }
 
 function nameTag(seed: Uint8Array, name: string): Uint8Array {

@@ -4,17 +4,19 @@
  * ledger decides which events are added and removed.
  */
 import { isTrustedTier } from "../base/tiers.ts";
+import { criticalImportance } from "../events/observation.ts";
 import {
   type EventKindName,
   eventKinds,
+  isAlwaysSampled,
+  oldestFirst,
   priorityOf,
   type SyncEvent,
   targetOf,
 } from "../events/sync-event.ts";
+import { type EventTrust, trustAll } from "./event-trust.ts";
 import { createEvictionQueue, type KnownNaras } from "./eviction-queue.ts";
-import { type EventTrust, trustAll } from "./ledger-types.ts";
 import { createNameIndex } from "./name-index.ts";
-import { type SamplePool, sampleImportance } from "./sample-pool.ts";
 import {
   createColumn,
   createIdIndex,
@@ -58,6 +60,11 @@ export function createEventStore(naras: KnownNaras) {
     return names === undefined ? provenTrust : { proof: "vouched", vouchers: names };
   };
 
+  /**
+   * A nara sends no hearsay, and no reports of untrusted naras (docs/reference/differences.md, Lists of events).
+   * The signature of a list covers only the ids of its events. So a Sybil identity could remove its signature
+   * from its report, and pass it on as hearsay of this nara.
+   */
   const mayShareAt = (slot: number): boolean => {
     const { kind, emitter } = eventAt(slot);
     return kind !== "observation" || (!vouchers.has(slot) && isTrustedTier(tierOf(emitter)));
@@ -87,13 +94,7 @@ export function createEventStore(naras: KnownNaras) {
   const listOf = (kind: EventKindName): SlotList => listsByKind.get(kind) ?? emptyList();
   const names = createNameIndex();
   const timeline = createSlotOrder(isBefore);
-  const queue = createEvictionQueue({
-    ranks: createColumn(Uint8Array),
-    isBefore,
-    eventAt,
-    trustAt,
-    ...naras,
-  });
+  const queue = createEvictionQueue({ isBefore, eventAt, trustAt, ...naras });
 
   return {
     /** The slot of an id, or {@link noSlot}. */
@@ -139,7 +140,6 @@ export function createEventStore(naras: KnownNaras) {
     },
     eventAt,
     trustAt,
-    /** False for hearsay, and for reports of untrusted naras. */
     mayShareAt,
     /** Changes the vouchers of an event that is hearsay. `vouchers` must contain all earlier ones. */
     setVouchers,
@@ -152,11 +152,10 @@ export function createEventStore(naras: KnownNaras) {
     criticalSize: () => criticalCount,
     /** Number of large events (untrusted-limits.ts). */
     largeSize: () => largeCount,
-    sizeOf: (kind: EventKindName): number => listOf(kind).size,
+    sizesByKind: (): ReadonlyMap<EventKindName, number> =>
+      new Map([...listsByKind].flatMap(([kind, { size }]) => (size > 0 ? [[kind, size]] : []))),
     /** All slots in order of arrival. */
-    *all(): Iterable<number> {
-      for (let slot = allSlots.first; slot !== noSlot; slot = arrivalOrder.next(slot)) yield slot;
-    },
+    all: () => arrivalOrder.walk(allSlots),
     /** All events in order of arrival. Faster than `all`, because it is called most often. */
     events(): readonly SyncEvent[] {
       const all: SyncEvent[] = [];
@@ -186,10 +185,7 @@ export function createEventStore(naras: KnownNaras) {
       }
       return count;
     },
-    *ofKind(kind: EventKindName): Iterable<number> {
-      const { first } = listOf(kind);
-      for (let slot = first; slot !== noSlot; slot = kindOrder.next(slot)) yield slot;
-    },
+    ofKind: (kind: EventKindName) => kindOrder.walk(listOf(kind)),
     about(name: string): Iterable<number> {
       const received = [...names.targeting(name)];
       const acted = [...names.byActor(name)].filter((slot) => targetOf(eventAt(slot)) !== name);
@@ -306,3 +302,42 @@ const lengthOf = (text: string): number => text.length;
 
 /** One character outside of ASCII can make the engine store the whole text with two bytes a unit. */
 const bytesOf = (text: string): number => text.length * (/[^ -~]/.test(text) ? 2 : 1);
+
+/**
+ * The events from which a sample is drawn, the oldest first. The importance of an event can be read without
+ * touching the event, which would be a cache miss (docs/reference/protocol/events-and-ledger.md §6). The
+ * pool of a ledger is only valid until the ledger changes.
+ */
+export interface SamplePool extends Iterable<SyncEvent> {
+  readonly size: number;
+  /** See {@link sampleImportance}. */
+  importanceAt(index: number): number;
+  /** Undefined if the event may not be shared. Iteration skips such events. */
+  eventAt(index: number): SyncEvent | undefined;
+}
+
+/** Returns a pool as it is, and sorts any other events into a new one. */
+export function toSamplePool(events: Iterable<SyncEvent> | SamplePool): SamplePool {
+  if ("importanceAt" in events) return events;
+  const sorted = oldestFirst(events);
+  const importances = sorted.map(sampleImportance);
+  return {
+    size: sorted.length,
+    importanceAt: (index) => importances[index] ?? 0,
+    eventAt: (index) => sorted[index],
+    [Symbol.iterator]: () => sorted.values(),
+  };
+}
+
+/** 0 for events that are in every sample, else the factor of `importanceOf`. */
+function sampleImportance(event: SyncEvent): number {
+  return isAlwaysSampled(event) ? 0 : importanceOf(event);
+}
+
+/** The factor by which its importance makes an event more likely to be drawn (§6). */
+export function importanceOf(event: SyncEvent): number {
+  if (event.kind !== "observation") return 1;
+  const { importance } = event.payload;
+  if (importance === 2n) return 2;
+  return importance === criticalImportance ? 5 : 1;
+}

@@ -26,8 +26,8 @@
  */
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
 import { bringsKey, mentionsOf, priorityOf, type SyncEvent } from "../events/sync-event.ts";
-import { type EventTrust, isTrusted, trustAll } from "./ledger-types.ts";
-import { type Column, createSlotOrder } from "./slots.ts";
+import { type EventTrust, isTrusted, trustAll } from "./event-trust.ts";
+import { createColumn, createSlotOrder } from "./slots.ts";
 
 /** What the queue asks about the naras that an event names. By default, all are known and trusted. */
 export interface KnownNaras {
@@ -37,8 +37,6 @@ export interface KnownNaras {
 }
 
 interface EvictionDeps extends KnownNaras {
-  /** An empty column, in which the queue stores the rank of each slot. */
-  readonly ranks: Column;
   /** Compares two slots by the time and the arrival of their events. */
   readonly isBefore: (left: number, right: number) => boolean;
   readonly eventAt: (slot: number) => SyncEvent;
@@ -69,9 +67,9 @@ const groupOfRank = (rank: number): number => Math.floor(rank / ranksPerGroup);
 const hasOwners = (index: number): boolean =>
   index === aboutNewcomers || index === aboutNewcomersThatStayed;
 
-export function createEvictionQueue(parts: EvictionDeps) {
-  const { ranks, isBefore, eventAt, trustAt } = parts;
-  const { isKnown = () => true, tierOf = trustAll } = parts;
+export function createEvictionQueue(deps: EvictionDeps) {
+  const { isBefore, eventAt, trustAt, isKnown = () => true, tierOf = trustAll } = deps;
+  const ranks = createColumn(Uint8Array);
   /** The newcomer to which the event in each slot belongs. Slots of other groups have no entry. */
   const owners = new Map<number, string>();
   /** Number of events in each group. */
@@ -215,7 +213,7 @@ function priorityForNewcomer(event: SyncEvent, isByOther: boolean): number {
 }
 
 /** Counts the events of each newcomer, and knows which newcomer has most. */
-export function createNewcomerCounts() {
+function createNewcomerCounts() {
   const counts = new Map<string, number>();
   /** The names for each number of events. The last set is never empty. */
   const namesByCount: Set<string>[] = [new Set()];

@@ -8,13 +8,14 @@
  * | file | |
  * |---|---|
  * | `event-store.ts` | stores events and finds them |
+ * | `event-trust.ts` | says why an event is believed |
  * | `retention.ts`, `eviction-queue.ts` | decide which event is forgotten |
  * | `untrusted-limits.ts` | limits what untrusted naras can store |
  * | `queries.ts` | finds proven events and the latest checkpoint |
  */
 
 import { createListeners, type ErrorLog } from "../base/listeners.ts";
-import { accept, refuse } from "../base/outcome.ts";
+import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { Clock } from "../base/ports.ts";
 import { isTrustedTier } from "../base/tiers.ts";
 import {
@@ -27,21 +28,15 @@ import {
   type SyncEventOf,
 } from "../events/sync-event.ts";
 import { createEventStore, type EventStore, isLarge, provenTrust } from "./event-store.ts";
-import type { KnownNaras } from "./eviction-queue.ts";
 import {
-  type AddedEvent,
-  type AddOptions,
-  type AddOutcome,
   alreadyChecked,
   type CheckedEvent,
   type EventTrust,
-  type ForgetReason,
-  type ForgottenEvent,
   isTrusted,
-  type Ledger,
   reportersOf,
   trustAll,
-} from "./ledger-types.ts";
+} from "./event-trust.ts";
+import type { KnownNaras } from "./eviction-queue.ts";
 import {
   type AdmissionVerdict,
   admitObservation,
@@ -53,15 +48,57 @@ import {
 import { noSlot } from "./slots.ts";
 import { createCheckpointLimit, createNameLimit, maxLargeEvents } from "./untrusted-limits.ts";
 
-export type {
-  AddedEvent,
-  AddOptions,
-  AddOutcome,
-  AddRefusal,
-  EventTrust,
-  ForgottenEvent,
-  Ledger,
-} from "./ledger-types.ts";
+export type AddOptions =
+  | { readonly proof?: "proven" }
+  | {
+      readonly proof: "vouched";
+      /** Name of the peer that sent it. */
+      readonly voucher: string;
+    };
+
+export interface AddedEvent extends EventTrust {
+  readonly event: SyncEvent;
+  /** The event that was forgotten to make room for it. */
+  readonly forgotten: SyncEvent | undefined;
+}
+
+/**
+ * Why an event was forgotten:
+ *
+ * | reason | meaning |
+ * |---|---|
+ * | capacity | the ledger was full, or its capacity was reduced |
+ * | ping_retention | there was a newer ping to the same target |
+ * | compaction | there were too many observations by the same observer about the same subject |
+ * | removed | its nara was removed, or the name of its reporter got a key again |
+ * | replaced | a more trusted or better proven copy with the same id arrived |
+ */
+export type ForgetReason = "capacity" | "ping_retention" | "compaction" | "removed" | "replaced";
+
+export interface ForgottenEvent extends EventTrust {
+  readonly event: SyncEvent;
+  readonly reason: ForgetReason;
+}
+
+/**
+ * | refusal | meaning |
+ * |---|---|
+ * | ledger_full | all events in the ledger are more important, or there is no place for another large event |
+ * | outdated | there are newer pings to the same target, or better proven observations by the same observer about the same subject |
+ */
+export type AddRefusal = "duplicate" | "ledger_full" | "outdated";
+type AddOutcome = Outcome<AddedEvent, AddRefusal>;
+
+/** Limits a search without looking at every event. */
+interface NewestFilter {
+  /** Only events of this time or earlier. Unix nanoseconds. */
+  readonly upToNs?: bigint | undefined;
+  /**
+   * Only events whose actor, target or emitter has a name that fits. It is called once for each
+   * name.
+   */
+  readonly named?: ((name: string) => boolean) | undefined;
+}
 
 interface LedgerOptions extends KnownNaras {
   /** Largest number of events. */
@@ -82,7 +119,10 @@ const maxVouchers = 64;
  */
 const maxTrimmedEvents = 250;
 
-export function createLedger({ capacity: initialCapacity, log, ...naras }: LedgerOptions): Ledger {
+export type Ledger = ReturnType<typeof createLedger>;
+
+/** Each query returns a new list, in order of arrival unless stated otherwise. */
+export function createLedger({ capacity: initialCapacity, log, ...naras }: LedgerOptions) {
   const store = createEventStore(naras);
   let capacity = initialCapacity;
   let version = 0;
@@ -242,74 +282,117 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     }
   };
 
-  const eventsAt = (slots: Iterable<number>): SyncEvent[] => Array.from(slots, store.eventAt);
+  const eventsAt = (slots: Iterable<number>): readonly SyncEvent[] =>
+    Array.from(slots, store.eventAt);
+
+  /** Reads the slot of an id; undefined if the event is not in the ledger. */
+  const readById = <Value>(id: string, read: (slot: number) => Value): Value | undefined => {
+    const slot = store.find(id);
+    return slot === noSlot ? undefined : read(slot);
+  };
+  const reportersAt = (slot: number) => reportersOf(store.eventAt(slot), store.trustAt(slot));
+  const isTrustedAt = (slot: number) => isTrusted(store.eventAt(slot), store.trustAt(slot), tierOf);
 
   return {
+    /**
+     * Largest number of events. After it was reduced, the ledger may contain more until it has been
+     * trimmed. New events never increase that number further.
+     */
     get capacity() {
       return capacity;
     },
-    setCapacity(wanted) {
+    /** Changes the capacity and calls `trim` once. */
+    setCapacity(wanted: number): void {
       capacity = wanted;
       trim();
     },
+    /**
+     * Forgets a few hundred events if there are more than the capacity allows. Returns whether all
+     * surplus events are gone. For a large ledger it must be called many times, so that other tasks
+     * can run in between ({@link trimInSteps}).
+     */
     trim,
+    /**
+     * Adds an event. All listeners have been called when it returns. Without options the event is
+     * `proven`. Never throws.
+     */
     add,
-    removeNaras: (names) => forgetAndNotify(slotsNaming(store, names), "removed"),
+    /**
+     * Forgets all events that name one of these naras or that are signed with its name. Returns their
+     * number. It looks at each event once, however many names there are.
+     */
+    removeNaras: (names: readonly string[]) =>
+      forgetAndNotify(slotsNaming(store, names), "removed"),
+    /**
+     * To be called when a name gets a key. Forgets all observations that it has signed or vouches for, and all its
+     * events if one of them contains another key. Hearsay with other vouchers is added again.
+     */
     forgetOnNewKey,
-    has: (id) => store.find(id) !== noSlot,
-    get(id) {
-      const slot = store.find(id);
-      return slot === noSlot ? undefined : store.eventAt(slot);
-    },
-    trustOf(id) {
-      const slot = store.find(id);
-      return slot === noSlot ? undefined : store.trustAt(slot);
-    },
-    reportersOf(id) {
-      const slot = store.find(id);
-      return slot === noSlot ? [] : reportersOf(store.eventAt(slot), store.trustAt(slot));
-    },
-    isTrusted(id) {
-      const slot = store.find(id);
-      return slot !== noSlot && isTrusted(store.eventAt(slot), store.trustAt(slot), tierOf);
-    },
-    mayShare: ({ id }) => store.mayShareAt(store.find(id)),
+
+    has: (id: string) => store.find(id) !== noSlot,
+    get: (id: string) => readById(id, store.eventAt),
+    trustOf: (id: string) => readById(id, store.trustAt),
+    /** The vouchers of hearsay, or else the author. Empty if the event is not in the ledger. */
+    reportersOf: (id: string) => readById(id, reportersAt) ?? [],
+    /** Whether the event is in the ledger, and one of its reporters is trusted. */
+    isTrusted: (id: string) => readById(id, isTrustedAt) ?? false,
+    /** Whether an event of the ledger may be sent to others. */
+    mayShare: ({ id }: SyncEvent) => store.mayShareAt(store.find(id)),
     events: store.events,
+    /** All events that may be shared, for drawing a sample. */
     sharedSamplePool: store.sharedSamplePool,
     ofKind: <Kind extends EventKindName>(kind: Kind) =>
-      eventsAt(store.ofKind(kind)) as SyncEventOf<Kind>[],
-    about: (name) => eventsAt(store.about(name)),
+      eventsAt(store.ofKind(kind)) as readonly SyncEventOf<Kind>[],
+    /** All events whose actor or target has this name. */
+    about: (name: string) => eventsAt(store.about(name)),
+    /** All events of one kind whose target has this name. */
     targeting: <Kind extends EventKindName>(kind: Kind, name: string) =>
       // Checkpoints have their own index, because each incoming one needs this lookup before it is verified.
       eventsAt(kind === "checkpoint" ? store.checkpointsOf(name) : store.targeting(name)).filter(
         (event) => event.kind === kind,
-      ) as SyncEventOf<Kind>[],
-    since: (tsNs, limit = Number.POSITIVE_INFINITY, wanted) =>
+      ) as readonly SyncEvent[] as readonly SyncEventOf<Kind>[],
+    /**
+     * At most `limit` events later than `tsNs` for which `wanted` returns true, the oldest first.
+     * Events of the same time are in order of arrival.
+     */
+    since: (tsNs: bigint, limit = Number.POSITIVE_INFINITY, wanted?: EventPredicate) =>
       takeFirst(limit, store.since(tsNs), store.eventAt, wanted),
-    newest: (limit, wanted, { upToNs, named } = {}) =>
-      takeFirst(
-        limit,
-        store.newestFirst(upToNs),
-        store.eventAt,
-        wanted,
-        named && store.matchNames(named),
-      ),
+    /**
+     * At most `limit` events for which `wanted` returns true, the newest first. Of events with the
+     * same time the last one that arrived comes first.
+     */
+    newest(limit: number, wanted?: EventPredicate, { upToNs, named }: NewestFilter = {}) {
+      const isNamed = named && store.matchNames(named);
+      return takeFirst(limit, store.newestFirst(upToNs), store.eventAt, wanted, isNamed);
+    },
+
+    /**
+     * Number of events for which `wanted` returns true and whose actor, target or emitter has a name
+     * that fits.
+     */
     countNaming: store.countNaming,
-    count: () => store.size(),
-    vouchedCount: () => store.vouchedSize(),
-    countsByKind: () =>
-      new Map(
-        (Object.keys(eventKinds) as EventKindName[])
-          .map((kind) => [kind, store.sizeOf(kind)] as const)
-          .filter(([, size]) => size > 0),
-      ),
-    criticalCount: () => store.criticalSize(),
+    count: store.size,
+    /** Number of events that are hearsay. */
+    vouchedCount: store.vouchedSize,
+    /** Number of events by kind. Kinds without events are missing. */
+    countsByKind: store.sizesByKind,
+    /** Number of events with priority 0: checkpoints, restarts and first sightings. */
+    criticalCount: store.criticalSize,
+    /** A number that increases whenever events are forgotten, but not when events are added. */
     version: () => version,
+    /** How many events were forgotten, by kind and reason, since the ledger was created. */
     forgotten: () => perKind((kind) => ({ ...forgottenCounts[kind] })),
+    /** Calls `listener` for each added event, until cancelled. */
     onAdd: adds.add,
+    /**
+     * Calls `listener` for each forgotten event, until cancelled. If the event made room for a new
+     * one, this comes before `onAdd`.
+     */
     onForget: forgets.add,
   };
 }
+
+type EventPredicate = (event: SyncEvent) => boolean;
 
 const noOptions: AddOptions = {};
 
@@ -327,12 +410,8 @@ function proofRankOf(event: SyncEvent, { proof }: EventTrust): number {
   return event.kind === "checkpoint" || isSigned(event) ? proofRank.signed : proofRank.unsigned;
 }
 
-function hasCheckpoint(store: EventStore, subject: string): boolean {
-  for (const slot of store.checkpointsOf(subject)) {
-    if (store.trustAt(slot).proof === "proven") return true;
-  }
-  return false;
-}
+const hasCheckpoint = (store: EventStore, subject: string): boolean =>
+  [...store.checkpointsOf(subject)].some((slot) => store.trustAt(slot).proof === "proven");
 
 /**
  * The slots to forget while the ledger is above its capacity. Each slot must be removed before the
@@ -360,9 +439,9 @@ function takeFirst(
   limit: number,
   slots: Iterable<number>,
   eventAt: (slot: number) => SyncEvent,
-  wanted: (event: SyncEvent) => boolean = () => true,
+  wanted: EventPredicate = () => true,
   isIncluded: (slot: number) => boolean = () => true,
-): SyncEvent[] {
+): readonly SyncEvent[] {
   const found: SyncEvent[] = [];
   for (const slot of slots) {
     if (found.length >= limit) break;

@@ -1,6 +1,6 @@
 /** Finds the events of the ledger by the names in them. */
 import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
-import { createColumn, createSlotLists, emptyList, noSlot, type SlotList } from "./slots.ts";
+import { createColumn, createSlotLists, emptyList, type SlotList } from "./slots.ts";
 
 interface NameEntry {
   readonly number: number;
@@ -123,10 +123,9 @@ export function createNameIndex() {
         isNamed[emitters.at(slot)] === 1;
     },
     /** Slots of events whose actor has this name, in order of arrival. */
-    byActor: (name: string): Iterable<number> => walk(byName.get(name)?.asActor, actorLinks.next),
+    byActor: (name: string) => actorLinks.walk(byName.get(name)?.asActor),
     /** Slots of events whose target has this name, in order of arrival. */
-    targeting: (name: string): Iterable<number> =>
-      walk(byName.get(name)?.asTarget, targetLinks.next),
+    targeting: (name: string) => targetLinks.walk(byName.get(name)?.asTarget),
     /** Number of events whose actor has this name, plus the number of those whose target has it. */
     countAbout(name: string): number {
       const entry = byName.get(name);
@@ -137,11 +136,9 @@ export function createNameIndex() {
      * ping the pings to the same target, for an observation those by the same observer about the same
      * subject. Other events have no rivals.
      */
-    rivalsOf: (event: SyncEvent): Iterable<number> =>
-      walk(rivalsIn(byName, event), sameKindLinks.next),
+    rivalsOf: (event: SyncEvent) => sameKindLinks.walk(rivalsIn(byName, event)),
     /** Slots of checkpoints about this nara, in order of arrival. */
-    checkpointsOf: (name: string): Iterable<number> =>
-      walk(byName.get(name)?.checkpoints, sameKindLinks.next),
+    checkpointsOf: (name: string) => sameKindLinks.walk(byName.get(name)?.checkpoints),
     /** Number of rivals. */
     rivalCount: (event: SyncEvent): number => rivalsIn(byName, event)?.size ?? 0,
   };
@@ -157,8 +154,4 @@ function rivalsIn(byName: ReadonlyMap<string, NameEntry>, event: SyncEvent): Slo
   if (event.kind === "ping") return byName.get(event.payload.target)?.pings;
   if (event.kind !== "observation") return undefined;
   return byName.get(event.payload.subject)?.observedBy.get(event.payload.observer);
-}
-
-function* walk(list: SlotList | undefined, next: (slot: number) => number): Iterable<number> {
-  for (let slot = list?.first ?? noSlot; slot !== noSlot; slot = next(slot)) yield slot;
 }

@@ -4,12 +4,12 @@
  * it, pass {@link provenOnly}.
  */
 import type { EventKindName, SyncEvent, SyncEventOf } from "../events/sync-event.ts";
-import type { LedgerReader } from "./ledger-types.ts";
+import type { Ledger } from "./ledger.ts";
 
-export type FactReader = Pick<LedgerReader, "about" | "ofKind" | "newest" | "targeting">;
+export type FactReader = Pick<Ledger, "about" | "ofKind" | "newest" | "targeting">;
 
 /** A view of the ledger without hearsay. */
-export function provenOnly(ledger: FactReader & Pick<LedgerReader, "trustOf">): FactReader {
+export function provenOnly(ledger: FactReader & Pick<Ledger, "trustOf">): FactReader {
   const isProven = ({ id }: SyncEvent): boolean => ledger.trustOf(id)?.proof === "proven";
   const proven = <Kind extends EventKindName>(events: readonly SyncEventOf<Kind>[]) =>
     (events as readonly SyncEvent[]).filter(isProven) as SyncEventOf<Kind>[];

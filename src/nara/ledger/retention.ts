@@ -11,7 +11,7 @@
 import { actorOf, type SyncEvent } from "../events/sync-event.ts";
 
 /** Pings to one target by all observers together (§5). */
-export const maxPingsPerTarget = 5;
+const maxPingsPerTarget = 5;
 /** With this number of observations of a pair, each new one displaces another (§5). */
 export const maxObservationsPerPair = 20;
 /**

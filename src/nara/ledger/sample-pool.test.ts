@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { newSyncEvent } from "../events/sync-event.ts";
 import { addEvent } from "../testing/add-event.ts";
+import { type SamplePool, toSamplePool } from "./event-store.ts";
 import { createLedger } from "./ledger.ts";
-import { type SamplePool, toSamplePool } from "./sample-pool.ts";
 
 const change = (tsNs: bigint, importance: bigint) =>
   newSyncEvent("observation", tsNs, {

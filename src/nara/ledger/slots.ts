@@ -3,8 +3,6 @@
  * slot numbers in typed arrays instead of objects: columns, linked lists, a sorted list and a hash table.
  */
 
-export type Column = ReturnType<typeof createColumn>;
-
 type Numbers = Int32Array | Float64Array | Uint8Array;
 
 const firstLength = 1024;
@@ -75,10 +73,12 @@ export function createSlotLists() {
     },
     /** The next slot in the list; {@link noSlot} at the end. */
     next: (slot: number): number => after.at(slot),
+    /** All slots of a list, in order of arrival. */
+    *walk(list: SlotList | undefined): Iterable<number> {
+      for (let slot = list?.first ?? noSlot; slot !== noSlot; slot = after.at(slot)) yield slot;
+    },
   };
 }
-
-export type SlotOrder = ReturnType<typeof createSlotOrder>;
 
 interface SlotChunk {
   readonly slots: Int32Array;

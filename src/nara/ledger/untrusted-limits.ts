@@ -17,8 +17,8 @@ import {
   targetOf,
 } from "../events/sync-event.ts";
 import type { EventStore } from "./event-store.ts";
+import { isTrusted, reportersOf, trustAll } from "./event-trust.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
-import { isTrusted, reportersOf, trustAll } from "./ledger-types.ts";
 
 /** With this number of large events, a ledger takes only trusted ones. They need about 1.3 MB. */
 export const maxLargeEvents = 500;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { nsOfMs } from "../base/nanoseconds.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
-import { alreadyChecked } from "../ledger/ledger-types.ts";
+import { alreadyChecked } from "../ledger/event-trust.ts";
 import { createWatchedLives } from "../testing/watched-lives.ts";
 import { isForgettable, type Lives } from "./lives.ts";
 

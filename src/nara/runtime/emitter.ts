@@ -15,7 +15,7 @@ import {
   whyInvalid,
 } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
-import { alreadyChecked } from "../ledger/ledger-types.ts";
+import { alreadyChecked } from "../ledger/event-trust.ts";
 import type { Mesh } from "../mesh/mesh.ts";
 import { remembers } from "../trust/personality-filter.ts";
 import {

@@ -10,10 +10,10 @@
  * Messages that naras remember are events. `storedEvent` declares them (events/event-kind.ts).
  */
 
+import { base58 } from "@scure/base";
 import { sha256 } from "#sha256";
 import type { DropReason } from "../base/drops.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
-import { encodeBase58 } from "../codec/base58.ts";
 import { decodeBase64, encodeBase64 } from "../codec/base64.ts";
 import { goString } from "../codec/go-format.ts";
 import { formatRfc3339, parseRfc3339 } from "../codec/go-time.ts";
@@ -202,7 +202,7 @@ export function runtimeMessage<Payload>(
 /** @param payload as printed. `null` is hashed as an empty text */
 export function messageId(kind: string, fromId: string, time: string, payload: string): string {
   const hashedPayload = payload === "null" ? "" : payload;
-  return encodeBase58(sha256(kind + fromId + time + hashedPayload)).slice(0, idLength);
+  return base58.encode(sha256(kind + fromId + time + hashedPayload)).slice(0, idLength);
 }
 
 function signedText(

@@ -10,21 +10,7 @@ import { zeroStatus } from "../neighbours/status.ts";
 import { builtInService, type TimelineNote } from "../runtime/service.ts";
 import { createMockRuntime, type MockPeer, mockAddressOf } from "../testing/mock-runtime.ts";
 import { createSeededRandom } from "../testing/seeded-random.ts";
-import {
-  answerMs,
-  challenge,
-  chooseHand,
-  commit,
-  gameNote,
-  gamesPerMinute,
-  maxOpenGames,
-  result,
-  reveal,
-  rockPaperScissorsService,
-  type ShownHand,
-  sealOf,
-  unseal,
-} from "./rock-paper-scissors.ts";
+import { answerMs, challenge, chooseHand, commit, gameNote, gamesPerMinute, maxOpenGames, result, reveal, rockPaperScissorsService, type ShownHand, sealOf, unseal } from "./rock-paper-scissors.ts";
 
 function scene({ mood = true } = {}) {
   const told: TimelineNote[] = [];

@@ -9,7 +9,6 @@
  * | `rps:reveal`: its hand and nonce | `rps:result`: its hand and nonce |
  */
 import { bytesToHex } from "@noble/hashes/utils.js";
-import * as v from "valibot";
 import { sha256Hex } from "#sha256";
 import { compareHands, type Hand, handIcons, hands } from "../base/hands.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
@@ -19,6 +18,7 @@ import type { Personality } from "../identity/looks.ts";
 import { meshRequest } from "../runtime/message-patterns.ts";
 import { type Addressee, builtInService, type TimelineNote } from "../runtime/service.ts";
 import { command, shortText } from "../runtime/service-api.ts";
+import * as v from "valibot";
 
 /** The games of rock-paper-scissors in which the user chose the hand. */
 export interface Score {

@@ -5,7 +5,7 @@
 
 import type { DropReason } from "../base/drops.ts";
 import { maxFrameBytes } from "../base/limits.ts";
-import type { JsonRefusal } from "../codec/json-reader.ts";
+import { refuse } from "../base/outcome.ts";
 import {
   bringsKey,
   decodeSyncEvent,
@@ -111,28 +111,28 @@ export function createDumpReader() {
   const bad: Partial<Record<DropReason, number>> = {};
   const firstBad: BadLine[] = [];
 
-  const refuse = (reason: DropReason): void => {
+  /** Reads the current line and begins the next one. Returns its event, if it has one. */
+  const finishLine = (): SyncEvent[] => {
+    // `trim` also removes a byte order mark.
+    const line = isTooLong ? undefined : unfinished.trim();
+    unfinished = "";
+    isTooLong = false;
+    lineNumber++;
+    if (line === "") return [];
+    lines++;
+    const event = line === undefined ? refuse("too_large" as const) : decodeSyncEvent(line);
+    if (event.ok) {
+      events++;
+      return [event.value];
+    }
+    const reason = event.refusal;
     bad[reason] = (bad[reason] ?? 0) + 1;
     if (firstBad.length < maxFirstBad) firstBad.push({ line: lineNumber, reason });
-  };
-
-  const readLine = (raw: string, found: SyncEvent[]): void => {
-    lineNumber++;
-    const line = (lineNumber === 1 ? raw.replace(/^\ufeff/, "") : raw).trim();
-    if (line === "" && !isTooLong) return;
-    lines++;
-    const event = isTooLong ? tooLong : decodeSyncEvent(line);
-    isTooLong = false;
-    if (!event.ok) {
-      refuse(event.refusal);
-      return;
-    }
-    events++;
-    found.push(event.value);
+    return [];
   };
 
   /** Adds text to the current line, but forgets lines that are too long. */
-  const keep = (piece: string): void => {
+  const append = (piece: string): void => {
     if (unfinished.length + piece.length > maxLine) {
       isTooLong = true;
       unfinished = "";
@@ -141,33 +141,16 @@ export function createDumpReader() {
     }
   };
 
-  const finishLine = (found: SyncEvent[]): void => {
-    const line = unfinished;
-    unfinished = "";
-    readLine(line, found);
-  };
-
   return {
     /** Adds a piece of text. Returns the events of all lines that it completes. */
-    push(text: string): readonly SyncEvent[] {
-      const found: SyncEvent[] = [];
-      let from = 0;
-      for (let end = text.indexOf("\n"); end >= 0; end = text.indexOf("\n", from)) {
-        keep(text.slice(from, end));
-        finishLine(found);
-        from = end + 1;
-      }
-      keep(text.slice(from));
-      return found;
-    },
+    push: (text: string): readonly SyncEvent[] =>
+      text.split("\n").flatMap((part, index) => {
+        const completed = index > 0 ? finishLine() : [];
+        append(part);
+        return completed;
+      }),
     /** Returns the event in the last line, if that has no line feed. */
-    end(): readonly SyncEvent[] {
-      const found: SyncEvent[] = [];
-      if (unfinished !== "" || isTooLong) finishLine(found);
-      return found;
-    },
+    end: finishLine,
     report: (): DumpReport => ({ lines, events, bad: { ...bad }, firstBad: [...firstBad] }),
   };
 }
-
-const tooLong = { ok: false, refusal: "too_large" satisfies JsonRefusal } as const;

@@ -8,10 +8,7 @@ import { runAtOnce, zineType as wireZine } from "../testing/event-lists.ts";
 import { readListMessage, runInTurns } from "./event-list.ts";
 
 const batchLimits = { ...plazaLimits, size: maxBatchBytes, entries: maxBatchEvents };
-const zineType = {
-  list: "events",
-  head: { from: text, created_at: int64, signature: text },
-};
+const zineType = { from: text, created_at: int64, signature: text };
 const read = (source: string) => runAtOnce(readListMessage(source, zineType));
 const event = (index: number): string =>
   encodeSyncEvent(

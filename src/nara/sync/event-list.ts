@@ -44,22 +44,27 @@ export interface EventList {
   readonly drops: ReadonlyMap<DropReason, number>;
 }
 
-/**
- * An unreadable event does not affect the others.
- *
- * @param ids the ids of all events that were sent. They may be more than those in `wire`
- */
+/** Converts events from a wire form, and counts the unreadable ones, which do not affect the others. */
+export function convertEvents<Wire, Event>(
+  wireEvents: readonly Wire[] | null,
+  convert: (wire: Wire) => Outcome<Event, DropReason>,
+) {
+  const events: Event[] = [];
+  const drops = new Map<DropReason, number>();
+  for (const wire of wireEvents ?? []) {
+    const event = convert(wire);
+    if (event.ok) events.push(event.value);
+    else drops.set(event.refusal, (drops.get(event.refusal) ?? 0) + 1);
+  }
+  return { events, drops };
+}
+
+/** @param ids the ids of all events that were sent. They may be more than those in `wire` */
 export function readEventList(
   wire: readonly WireEvent[] | null,
   ids: readonly string[],
 ): EventList {
-  const events: SyncEvent[] = [];
-  const drops = new Map<DropReason, number>();
-  for (const wireEvent of wire ?? []) {
-    const event = fromWire(wireEvent);
-    if (event.ok) events.push(event.value);
-    else drops.set(event.refusal, (drops.get(event.refusal) ?? 0) + 1);
-  }
+  const { events, drops } = convertEvents(wire, fromWire);
   const unread = ids.length - (wire?.length ?? 0);
   if (unread > 0) drops.set("too_many_entries", unread);
   return { ids, events, drops };
@@ -111,14 +116,6 @@ export function listClaim(
   return { publicKey, signature, message: listDigest(head, ids) };
 }
 
-/** Describes a message with a list of events. */
-export interface ListMessageType<Head> {
-  /** Key of the list. */
-  readonly list: string;
-  /** Types of all other fields by key. */
-  readonly head: { readonly [Key in keyof Head]: GoType<Head[Key]> };
-}
-
 export interface ListMessage<Head> {
   readonly head: Head;
   /** The first {@link maxBatchEvents} events; null if the list is null. */
@@ -151,17 +148,19 @@ const idOnly = struct({ id: text });
  * be longer than a piece. The result is the same as that of codec/go-types.ts.
  *
  * Reads the first value in a text. Anything may follow, as in the reference.
+ *
+ * @param headFields the types of all fields except `events`
  */
 export function* readListMessage<Head>(
   source: string,
-  messageType: ListMessageType<Head>,
+  headFields: { readonly [Key in keyof Head]: GoType<Head[Key]> },
 ): InSteps<Outcome<ListMessage<Head>, JsonRefusal>> {
   if (source.length > limits.size) return refuse("too_large");
   const pieces = createPieces(source);
   const { reader } = pieces;
   const members = new Map<string, readonly [string, GoType<unknown>]>();
   const head: Record<string, unknown> = {};
-  for (const [key, type] of Object.entries<GoType<unknown>>(messageType.head)) {
+  for (const [key, type] of Object.entries<GoType<unknown>>(headFields)) {
     members.set(foldKey(key), [key, type]);
     head[key] = type.zero();
   }
@@ -177,7 +176,7 @@ export function* readListMessage<Head>(
   for (let index = 0; !isNull && nextMember(reader, index); index++) {
     const key = foldKey(readKey(reader));
     const member = members.get(key);
-    if (key === foldKey(messageType.list)) {
+    if (key === "events") {
       const previous: readonly WireEvent[] | null = events;
       events = null;
       ids = [];

@@ -26,6 +26,7 @@ import {
   whyInvalid,
 } from "../events/sync-event.ts";
 import { isValidPeerName } from "../identity/names.ts";
+import { convertEvents } from "./event-list.ts";
 
 /** Topic on the plaza: `nara/ledger/{peer}/request`. */
 export const ledgerRequest = struct({ From: text, Subjects: list(text) });
@@ -111,14 +112,7 @@ export function answerLedgerRequest(
 export function readLedgerResponse(source: string): Outcome<LegacyResponse, JsonRefusal> {
   const wire = decodeGo(ledgerResponse, source);
   if (!wire.ok) return wire;
-  const events: SyncEventOf<"social">[] = [];
-  const drops = new Map<DropReason, number>();
-  for (const oldEvent of wire.value.Events ?? []) {
-    const event = fromLegacy(oldEvent);
-    if (event.ok) events.push(event.value);
-    else drops.set(event.refusal, (drops.get(event.refusal) ?? 0) + 1);
-  }
-  return accept({ from: wire.value.From, events, drops });
+  return accept({ from: wire.value.From, ...convertEvents(wire.value.Events, fromLegacy) });
 }
 
 /** Converts an event to the old form. It keeps its id, and its signature if the actor signed it. */

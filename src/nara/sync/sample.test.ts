@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
-import { toSamplePool } from "../ledger/sample-pool.ts";
+import { toSamplePool } from "../ledger/event-store.ts";
 import { createSeededRandom } from "../testing/seeded-random.ts";
 import { createWeights, sampleEvents } from "./sample.ts";
+import { matcherOf } from "./sync-request.ts";
 
 const nowNs = 1_790_000_000_000_000_000n;
 const dayNs = 86_400_000_000_000n;
@@ -75,7 +76,7 @@ test("after a year a weight is almost 0, and the same random numbers give the sa
 test("only events that match the filter are drawn", () => {
   const events = [heyThere(1n), tease(2n), tease(3n, "dave")];
   const wanted = { services: ["social"], subjects: ["dave", "nobody"] };
-  expect(sampleEvents(events, 5, sampler("a"), wanted)).toEqual([events[2]]);
+  expect(sampleEvents(events, 5, sampler("a"), matcherOf(wanted))).toEqual([events[2]]);
 });
 
 test("a small sample reads only a small part of a large pool", () => {

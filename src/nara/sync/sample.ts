@@ -11,8 +11,7 @@
  */
 import type { Random } from "../base/ports.ts";
 import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
-import { type SamplePool, toSamplePool } from "../ledger/sample-pool.ts";
-import { type EventFilter, matcherOf, noFilter } from "./event-filter.ts";
+import { type SamplePool, toSamplePool } from "../ledger/event-store.ts";
 
 export interface Sampler {
   /** Name of the nara that answers. */
@@ -46,10 +45,9 @@ export function sampleEvents(
   events: Iterable<SyncEvent>,
   size: number,
   sampler: Sampler,
-  filter: EventFilter = noFilter,
+  matches: (event: SyncEvent) => boolean = () => true,
 ): readonly SyncEvent[] {
   const pool = toSamplePool(events);
-  const matches = matcherOf(filter);
   const eventAt = (index: number): SyncEvent | undefined => {
     const event = pool.eventAt(index);
     return event !== undefined && matches(event) ? event : undefined;

@@ -12,13 +12,8 @@ import { addEvent } from "../testing/add-event.ts";
 import { toPrintedEvent } from "../testing/event-lists.ts";
 import { personNamed } from "../testing/mesh-nara.ts";
 import { createSeededRandom } from "../testing/seeded-random.ts";
-import {
-  createZineContents,
-  eventsForRequest,
-  maxZineEvents,
-  type ZineAuthor,
-} from "./shareable-events.ts";
-import { syncRequest, writeSyncAnswer } from "./sync-request.ts";
+import { eventsForRequest, syncRequest, writeSyncAnswer } from "./sync-request.ts";
+import { createZineContents, maxZineEvents, type ZineAuthor } from "./zine.ts";
 
 const nowNs = 1_700_000_000_000_000_000n;
 const [alice, bob] = [personNamed("alice"), personNamed("bob")];

@@ -10,7 +10,7 @@
  * | anything else | every n-th |
  */
 
-import { maxSyncEvents } from "../base/limits.ts";
+import { maxBatchEvents, maxSyncEvents } from "../base/limits.ts";
 import { type Outcome, refuse } from "../base/outcome.ts";
 import type { Random } from "../base/ports.ts";
 import {
@@ -22,8 +22,15 @@ import {
   text,
   type ValueOf,
 } from "../codec/go-types.ts";
-import { newestFirst, oldestFirst, type SyncEvent } from "../events/sync-event.ts";
-import { type EventFilter, matcherOf, noFilter } from "./event-filter.ts";
+import { isEvidence } from "../events/social.ts";
+import {
+  actorOf,
+  newestFirst,
+  oldestFirst,
+  type SyncEvent,
+  targetOf,
+} from "../events/sync-event.ts";
+import type { Ledger } from "../ledger/ledger.ts";
 import type { Author } from "./event-list.ts";
 import { sampleEvents } from "./sample.ts";
 import { type EventPage, type PrintEvent, writeSyncResponse } from "./sync-response.ts";
@@ -59,11 +66,70 @@ const defaultRecentEvents = 100;
 
 export type SyncRequest = ValueOf<typeof syncRequest>;
 
+/** The filter of a request. On the wire, kinds of events are called services. */
+export interface EventFilter {
+  /** Null or empty means all. */
+  readonly services: readonly string[] | null;
+  /** Names of actor or target. Null or empty means all. */
+  readonly subjects: readonly string[] | null;
+}
+
+const noFilter: EventFilter = { services: null, subjects: null };
+
+/**
+ * Among the kinds, it leaves out evidence, which most social events are. For Go naras it is a kind without events,
+ * so they send evidence too.
+ */
+export const withoutEvidence = "without-evidence";
+
+/** Returns a function that tells whether an event matches the filter. */
+export function matcherOf({ services, subjects }: EventFilter): (event: SyncEvent) => boolean {
+  const kinds = new Set<string>(services);
+  const names = new Set(subjects);
+  if (kinds.size === 0 && names.size === 0) return () => true;
+  return (event) =>
+    (kinds.size === 0 || kinds.has(event.kind)) &&
+    !(event.kind === "social" && kinds.has(withoutEvidence) && isEvidence(event.payload)) &&
+    (names.size === 0 || names.has(actorOf(event)) || names.has(targetOf(event)));
+}
+
 /** Reads the body of a request. The refusal is the text of the answer with status 400. */
 export function readSyncRequest(body: string): Outcome<SyncRequest> {
   const request = decodeGoStream(syncRequest, body);
   if (!request.ok) return refuse("Invalid JSON");
   return request.value.from === "" ? refuse("from is required") : request;
+}
+
+/**
+ * Returns the shareable events from which a sync request can be answered. In a large ledger it
+ * reads only the part that the request is about.
+ */
+export function eventsForRequest(
+  request: SyncRequest,
+  ledger: Pick<Ledger, "since" | "mayShare" | "ofKind" | "newest" | "sharedSamplePool">,
+): Iterable<SyncEvent> {
+  const matches = matcherOf(request);
+  const isIncluded = (event: SyncEvent): boolean => matches(event) && ledger.mayShare(event);
+  // Naras that start ask for all checkpoints. There are few of them.
+  if (request.services?.length === 1 && request.services[0] === "checkpoint") {
+    return ledger.ofKind("checkpoint").filter(isIncluded);
+  }
+  switch (request.mode) {
+    case "sample":
+      return ledger.sharedSamplePool();
+    case "page":
+      return ledger.since(parseCursor(request.cursor), maxBatchEvents, isIncluded);
+    case "recent": {
+      const last = ledger.newest(recentSize(request), isIncluded).at(-1);
+      // Of several events with the time of the last one, the answer contains those that arrived
+      // first.
+      return last === undefined ? [] : ledger.since(last.tsNs - 1n, undefined, isIncluded);
+    }
+    default:
+      return request.since_time > 0n
+        ? ledger.since(request.since_time, undefined, isIncluded)
+        : ledger.sharedSamplePool();
+  }
 }
 
 /**
@@ -88,30 +154,22 @@ function selectEvents(
   switch (request.mode) {
     case "sample": {
       const size = sizeOf(request.sample_size, maxSyncEvents);
-      return singlePage(sampleEvents(events, size, { me, nowNs, random }, request));
+      return singlePage(sampleEvents(events, size, { me, nowNs, random }, matcherOf(request)));
     }
     case "page":
       return eventPage(events, request.cursor, sizeOf(request.page_size, maxSyncEvents), request);
     case "recent":
       return singlePage(recentEvents(events, recentSize(request), request));
-    default:
-      return singlePage(
-        eventSlice(
-          events,
-          {
-            sinceNs: request.since_time,
-            index: request.slice_index,
-            total: request.slice_total,
-            maxEvents: sizeOf(request.max_events, maxSyncEvents),
-          },
-          request,
-        ),
-      );
+    default: {
+      const { since_time: sinceNs, slice_index: index, slice_total: total } = request;
+      const maxEvents = sizeOf(request.max_events, maxSyncEvents);
+      return singlePage(eventSlice(events, { sinceNs, index, total, maxEvents }, request));
+    }
   }
 }
 
 /** Largest number of events in an answer to `recent`. */
-export const recentSize = ({ limit }: Pick<SyncRequest, "limit">): number =>
+const recentSize = ({ limit }: Pick<SyncRequest, "limit">): number =>
   sizeOf(limit, defaultRecentEvents);
 
 /** Returns the default for numbers outside 1 to 5000. */
@@ -137,9 +195,7 @@ export function eventPage(
 ): EventPage {
   const afterNs = parseCursor(cursor);
   const matches = matcherOf(filter);
-  const remaining: SyncEvent[] = [];
-  for (const event of events) if (event.tsNs > afterNs && matches(event)) remaining.push(event);
-  const sorted = oldestFirst(remaining);
+  const sorted = oldestFirst([...events].filter((event) => event.tsNs > afterNs && matches(event)));
   const lastNs = sorted[size - 1]?.tsNs;
   if (lastNs === undefined) return { events: sorted, nextCursor: "" };
   let end = size;
@@ -188,10 +244,9 @@ export function eventSlice(
   filter: EventFilter = noFilter,
 ): readonly SyncEvent[] {
   const matches = matcherOf(filter);
-  const chosen: SyncEvent[] = [];
-  for (const event of events) {
-    if ((sinceNs <= 0n || event.tsNs > sinceNs) && matches(event)) chosen.push(event);
-  }
+  const chosen = [...events].filter(
+    (event) => (sinceNs <= 0n || event.tsNs > sinceNs) && matches(event),
+  );
   const step = Number(total < 1n ? 1n : total);
   const first = index < 0n || index >= total ? 0 : Number(index);
   const slice = oldestFirst(chosen).filter((_, at) => at % step === first);

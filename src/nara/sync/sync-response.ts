@@ -77,8 +77,10 @@ export function writeSyncResponse(
 /** Reads the first value in a text. Anything may follow, as in the reference. */
 export function* readSyncResponse(source: string): InSteps<Outcome<SyncResponse, JsonRefusal>> {
   const wire = yield* readListMessage(source, {
-    list: "events",
-    head: { from: text, next_cursor: text, ts: int64, sig: text },
+    from: text,
+    next_cursor: text,
+    ts: int64,
+    sig: text,
   });
   if (!wire.ok) return wire;
   const { head, events, ids } = wire.value;

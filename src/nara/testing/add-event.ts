@@ -1,8 +1,8 @@
 /** Adds events to a ledger without the gate, which checks them in production. */
 import { type Outcome, refuse } from "../base/outcome.ts";
 import { eventId, kindOf, type SyncEvent, whyInvalid } from "../events/sync-event.ts";
+import { alreadyChecked } from "../ledger/event-trust.ts";
 import type { AddedEvent, AddOptions, AddRefusal, Ledger } from "../ledger/ledger.ts";
-import { alreadyChecked } from "../ledger/ledger-types.ts";
 
 /** Checks the form and the id of the event, but not its signature. */
 export function addEvent(

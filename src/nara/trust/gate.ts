@@ -21,7 +21,7 @@ import {
   whyNotAccepted,
   withoutUnsignedFields,
 } from "../events/sync-event.ts";
-import { alreadyChecked, type CheckedEvent } from "../ledger/ledger-types.ts";
+import { alreadyChecked, type CheckedEvent } from "../ledger/event-trust.ts";
 import {
   type CheckpointProofDeps,
   provesCheckpoint,

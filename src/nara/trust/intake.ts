@@ -20,7 +20,7 @@ import {
   type SyncEventOf,
 } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
-import type { AddOptions, AddRefusal, Ledger } from "../ledger/ledger-types.ts";
+import type { AddOptions, AddRefusal, Ledger } from "../ledger/ledger.ts";
 import type { Lives } from "../life/lives.ts";
 import type { EventGate, IntakeSource, Judgement } from "./gate.ts";
 import type { Keyring } from "./keyring.ts";

@@ -4,8 +4,8 @@ import * as englishLines from "../../locales/en/resident-lines.ts";
 import * as englishScene from "../../locales/en/scene.ts";
 import * as spanish from "../../locales/es/resident-lines.ts";
 import * as spanishScene from "../../locales/es/scene.ts";
+import { jokeKeyOfReason } from "../../nara/events/gestures.ts";
 import { withTarget } from "../../nara/events/quips.ts";
-import { jokeKeyOfReason } from "../../nara/events/social-reasons.ts";
 import { characters } from "../../nara/identity/looks.ts";
 import { createRecentLines, translatePostcard, withJoke } from "./spoken-lines.ts";
 

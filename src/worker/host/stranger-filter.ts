@@ -13,7 +13,7 @@
  * A postcard without a proven author is a stranger's, whoever has passed it on.
  */
 
-import { jokeKeyOfReason, stamps } from "../../nara/events/social-reasons.ts";
+import { jokeKeyOfReason, stamps } from "../../nara/events/gestures.ts";
 import { founderOf } from "../../nara/identity/looks.ts";
 import { isGeneratedName, isVillageResidentName } from "../../nara/identity/names.ts";
 import type { Souvenir } from "../../nara/services/user-data/album.ts";

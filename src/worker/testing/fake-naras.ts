@@ -1,10 +1,10 @@
 /** Fake naras for tests of the host. They record calls, and tests can change their view. */
 
 import * as v from "valibot";
-import { type Hand, hands } from "../../nara/base/hands.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { ApiError, ServerApi } from "../../nara/base/server-api.ts";
 import { alwaysEnglish } from "../../nara/base/texts.ts";
+import { type Hand, hands } from "../../nara/events/gestures.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { checkedCommands, command } from "../../nara/runtime/service-api.ts";

@@ -13,7 +13,7 @@ import type {
 } from "../../base/ports.ts";
 import { waitAtMost } from "../../base/retry.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
-import type { Ledger } from "../../ledger/ledger-types.ts";
+import type { Ledger } from "../../ledger/ledger.ts";
 import type { Clout } from "../../projections/clout.ts";
 import type { PrintedEvent } from "../../sync/zine.ts";
 import type { Acquaintance } from "../../trust/acquaintances.ts";

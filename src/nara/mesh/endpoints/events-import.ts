@@ -171,7 +171,7 @@ export const importWindowNs = 300_000_000_000n;
 
 /** Reads the first value in a text. Anything may follow, as in the reference. */
 export function* readImportRequest(source: string): InSteps<Outcome<ImportRequest, JsonRefusal>> {
-  const wire = yield* readListMessage(source, { list: "events", head: { ts: int64, sig: text } });
+  const wire = yield* readListMessage(source, { ts: int64, sig: text });
   if (!wire.ok) return wire;
   const { head, events, ids } = wire.value;
   return accept({ ...readEventList(events, ids), atS: head.ts, signature: head.sig });

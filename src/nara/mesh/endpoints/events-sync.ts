@@ -3,9 +3,9 @@
 import { maxFrameBytes } from "../../base/limits.ts";
 import type { Clock, MeshResponse } from "../../base/ports.ts";
 import { bool, encodeGo, int64, list, raw, struct, text } from "../../codec/go-types.ts";
-import type { Ledger } from "../../ledger/ledger-types.ts";
-import { eventsForRequest } from "../../sync/shareable-events.ts";
+import type { Ledger } from "../../ledger/ledger.ts";
 import {
+  eventsForRequest,
   readSyncRequest,
   type SyncRequest,
   syncRequest,

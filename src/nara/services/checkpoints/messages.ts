@@ -30,8 +30,12 @@ import {
 } from "../../codec/go-types.ts";
 import { hashId } from "../../codec/hash-id.ts";
 import { utf8 } from "../../codec/utf8.ts";
-import { type CheckpointPayload, checkpoint, naraObservation } from "../../events/checkpoint.ts";
-import { attestationText } from "../../identity/attestation.ts";
+import {
+  type CheckpointPayload,
+  checkpoint,
+  formatAttestation,
+  naraObservation,
+} from "../../events/checkpoint.ts";
 import {
   type Behaviour,
   behaviour,
@@ -131,29 +135,16 @@ export const toObservation = (figures: Figures): Attestation["observation"] => (
   start_time: figures.startTimeS,
 });
 
-/** The text that is signed, before hashing. */
-export const signedText = (payload: Attestation): string =>
-  attestationText({
-    version: payload.version,
-    attesterId: payload.attester_id,
-    subjectId: payload.subject_id,
-    asOfS: payload.as_of_time,
-    restarts: payload.observation.restarts,
-    totalUptimeS: payload.observation.total_uptime,
-    startTimeS: payload.observation.start_time,
-    lastSeenCheckpointId: payload.last_seen_checkpoint_id,
-  });
-
 const envelopeOf = <Payload extends Attestation & { readonly round: bigint }>(
   kind: string,
   type: GoType<Payload>,
   idPrefixOf: (payload: Payload) => string | bigint,
 ): Envelope<Payload> => {
   const idOf = (payload: Payload): string =>
-    hashId(`${idPrefixOf(payload)}:${signedText(payload)}`);
+    hashId(`${idPrefixOf(payload)}:${formatAttestation(payload)}`);
   return {
     id: ({ payload }) => idOf(payload),
-    signedBytes: ({ payload }) => utf8(signedText(payload)),
+    signedBytes: ({ payload }) => utf8(formatAttestation(payload)),
     encode: ({ payload, signature }) => encodeGo(type, { ...payload, signature }),
     decode(source) {
       const read = decodeGo(type, source);
@@ -169,7 +160,7 @@ const envelopeOf = <Payload extends Attestation & { readonly round: bigint }>(
         tsNs: nsOfS(payload.as_of_time),
         signature: payload.signature,
       };
-      return accept({ message, signedBytes: utf8(signedText(payload)) });
+      return accept({ message, signedBytes: utf8(formatAttestation(payload)) });
     },
   };
 };

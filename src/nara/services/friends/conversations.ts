@@ -8,9 +8,9 @@
  */
 
 import * as v from "valibot";
-import { compareHands, type Hand, hands } from "../../base/hands.ts";
 import { signedMailSchema, timeSchema, tokenSchema } from "../../base/schemas.ts";
 import { sendResults } from "../../base/server-api.ts";
+import { compareHands, type Hand, hands } from "../../events/gestures.ts";
 import { collection } from "../../user-data/records.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
 import type { Score } from "../rock-paper-scissors.ts";

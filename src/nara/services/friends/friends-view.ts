@@ -1,34 +1,12 @@
 /** What a page shows about friends. Times are Unix milliseconds. */
 import { msOf } from "../../base/nanoseconds.ts";
-import { jokeKeyOfReason } from "../../events/social-reasons.ts";
+import { jokeKeyOfReason } from "../../events/gestures.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { DreamPicture } from "../../user-data/dream-picture.ts";
 import type { UserData } from "../../user-data/user-data.ts";
 import type { Score } from "../rock-paper-scissors.ts";
-import {
-  blockedCards,
-  blockedNaras,
-  type Friend,
-  findFriend,
-  isBlocked,
-  listFriends,
-  listOpenInvitations,
-  listRequests,
-  type Pats,
-  readPats,
-} from "./contacts.ts";
-import {
-  type Conversations,
-  compareMessages,
-  type FriendGame,
-  type FriendMessage,
-  findCurrentGame,
-  type GameRecord,
-  latestOf,
-  listGames,
-  type MailState,
-  noScore,
-} from "./conversations.ts";
+import { blockedCards, blockedNaras, type Friend, findFriend, isBlocked, listFriends, listOpenInvitations, listRequests, type Pats, readPats } from "./contacts.ts";
+import { type Conversations, compareMessages, type FriendGame, type FriendMessage, findCurrentGame, type GameRecord, latestOf, listGames, type MailState, noScore } from "./conversations.ts";
 import type { FarFriend, FarFriends } from "./far-friends.ts";
 import { fullCodeOf, type Invitation, shortCodeOf } from "./invitation.ts";
 import type { NaraCard } from "./mail.ts";
@@ -45,7 +23,7 @@ export interface MomentView {
   readonly atMs: number;
   readonly isMine: boolean;
   readonly state: MailState;
-  /** The text of a letter, the key of the joke of a tease (events/social-reasons.ts), or the id of a game. */
+  /** The text of a letter, the key of the joke of a tease (events/gestures.ts), or the id of a game. */
   readonly text: string;
   /** The picture in a letter, whose text is then the caption. */
   readonly dream?: DreamPicture | undefined;

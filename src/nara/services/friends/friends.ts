@@ -5,12 +5,12 @@
  */
 
 import * as v from "valibot";
-import { type Hand, hands } from "../../base/hands.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { keySchema } from "../../base/schemas.ts";
 import { cleanText, excessCharacters, isBlank, letterLimit } from "../../codec/written-text.ts";
+import { type Hand, hands } from "../../events/gestures.ts";
 import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
 import { type DreamPicture, dreamPictureSchema } from "../../user-data/dream-picture.ts";

@@ -1,13 +1,13 @@
 /** The mail that friends exchange. It is untrusted input, so each part has a schema. */
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
-import { hands } from "../../base/hands.ts";
 import type { Random } from "../../base/ports.ts";
 import { keySchema, parseJsonAs, timeSchema, tokenSchema } from "../../base/schemas.ts";
 import { apiLimits, type Notice } from "../../base/server-api.ts";
 import { struct, text } from "../../codec/go-types.ts";
 import { plazaLimits } from "../../codec/json-reader.ts";
 import { cleanNickname, cleanText, cutText, letterLimit } from "../../codec/written-text.ts";
+import { hands } from "../../events/gestures.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import { meshRequest } from "../../runtime/message-patterns.ts";
 import { dreamPictureSchema } from "../../user-data/dream-picture.ts";

@@ -21,8 +21,7 @@ import type { TransportMode } from "../../mesh/transport-mode.ts";
 import { newspaperIntervalS } from "../../neighbours/buzz.ts";
 import { reachableNeighbours } from "../../neighbours/neighbour.ts";
 import { builtInService } from "../../runtime/service.ts";
-import { createZineContents } from "../../sync/shareable-events.ts";
-import { type PrintedEvent, takeZine } from "../../sync/zine.ts";
+import { createZineContents, type PrintedEvent, takeZine } from "../../sync/zine.ts";
 import { presenceService } from "../presence/presence.ts";
 import { createDiscovery } from "./discovery.ts";
 

@@ -15,7 +15,7 @@ import { base64ErrorIndex, decodeBase64, encodeBase64 } from "../../codec/base64
 import { goString } from "../../codec/go-format.ts";
 import { encodeGo, list, struct, text, type ValueOf } from "../../codec/go-types.ts";
 import { utf8 } from "../../codec/utf8.ts";
-import { stamps } from "../../events/social-reasons.ts";
+import { stamps } from "../../events/gestures.ts";
 import { type Postcard, postcardHop } from "../../mesh/wire/protocol.ts";
 
 export type Hop = ValueOf<typeof postcardHop>;

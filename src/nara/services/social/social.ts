@@ -14,6 +14,7 @@ import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { createRateLimit, perMinute, TokenBucket } from "../../base/token-bucket.ts";
+import { jokeKeyOfReason } from "../../events/gestures.ts";
 import { hasQuips, quip, type TeaseReason } from "../../events/quips.ts";
 import {
   ownersTeasePayload,
@@ -25,7 +26,6 @@ import {
   waveOrStampPayload,
   waves,
 } from "../../events/social.ts";
-import { jokeKeyOfReason } from "../../events/social-reasons.ts";
 import {
   hasToldStatus,
   isExpectedToStayOnline,

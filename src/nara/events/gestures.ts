@@ -1,6 +1,6 @@
 /**
- * The reasons of social events that the page decorates: stamps and plain teases. The page imports this
- * file without the nara.
+ * The gestures that users send to each other: stamps, plain teases and the hands of a game. The page
+ * imports this file without the nara, so it imports nothing.
  */
 
 /**
@@ -29,3 +29,14 @@ export const jokeKeyOfReason = (reason: string | undefined, eventId: string): st
   reason === "random"
     ? jokeKeyOfIndex(Number.parseInt(eventId.slice(0, 8), 16) % plainJokeCount)
     : undefined;
+
+/** The hands of rock-paper-scissors, and which one wins. */
+export const hands = ["rock", "paper", "scissors"] as const;
+export type Hand = (typeof hands)[number];
+
+export const handIcons = { rock: "🪨", paper: "📄", scissors: "✂️" } as const;
+
+const beats = { rock: "scissors", paper: "rock", scissors: "paper" } as const;
+
+export const compareHands = (mine: Hand, theirs: Hand): "won" | "lost" | "drawn" =>
+  mine === theirs ? "drawn" : beats[mine] === theirs ? "won" : "lost";
