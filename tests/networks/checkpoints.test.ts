@@ -6,14 +6,14 @@ import { expect, test } from "vitest";
 import type { KeyPair, Plaza } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
+import { formatAttestation } from "../../src/nara/events/checkpoint.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { chainOf } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
-import { type CheckpointVote, signedText } from "../../src/nara/services/checkpoints/messages.ts";
+import type { CheckpointVote } from "../../src/nara/services/checkpoints/messages.ts";
 import type { CheckpointView } from "../../src/nara/view/view.ts";
 import { faultsOf } from "../support/fit-to-send.ts";
 import { createNetwork, type Network, realCrypto, seedOf } from "../support/network.ts";
-import { formatAttestation } from "../../src/nara/events/checkpoint.ts";
 
 const others = ["bob", "carol", "dave", "erin", "frank", "grace"];
 const startS = 1_800_000_000n;

@@ -35,7 +35,6 @@ import {
 } from "./json-reader.ts";
 import {
   type PlainForm,
-  type PlainMember,
   plainBool,
   plainFloat,
   plainInteger,
@@ -232,7 +231,7 @@ export function struct<const F extends StructFields>(fields: F): GoType<StructOf
     Object.fromEntries(members.map(({ name, type }) => [name, type.zero()])),
   ) as StructOf<F>;
   return {
-    plain: plainStruct<StructOf<F>>(plainMembers(fields)),
+    plain: plainStruct<StructOf<F>>(fields),
     zero: () => zero,
     read: (reader, previous) => {
       if (jsonKindOf(peek(reader)) !== "object") return wrongType(reader, previous);
@@ -271,16 +270,6 @@ export function struct<const F extends StructFields>(fields: F): GoType<StructOf
     },
   };
 }
-
-/** Describes the fields of a struct for `plainStruct`. */
-export const plainMembers = (fields: StructFields): readonly PlainMember[] =>
-  Object.entries(fields).map(([name, type]) => ({
-    name,
-    label: `${printString(name)}:`,
-    form: type.plain,
-    omitEmpty: type.omitEmpty === true,
-    zero: type.zero,
-  }));
 
 /** Reads one value into `previous`, as a struct does with its fields. */
 export function readInto<Value>(type: GoType<Value>, reader: JsonReader, previous: Value): Value {

@@ -5,6 +5,7 @@
  * gives the same value as the reader. The reader handles all other texts
  * (docs/explanation/many-events.md).
  */
+import { goString } from "./go-format.ts";
 import { copyText, type JsonReader } from "./json-reader.ts";
 
 export interface PlainForm<Value> {
@@ -66,12 +67,10 @@ export const plainInteger = (
     return fits(value, written) ? value : undefined;
   });
 
-export interface PlainMember {
-  readonly name: string;
-  /** How the name is printed before the value: `"name":`. */
-  readonly label: string;
-  readonly form: PlainForm<unknown> | undefined;
-  readonly omitEmpty: boolean;
+/** What `plainStruct` needs of a `GoType`. */
+interface PlainField {
+  readonly plain?: PlainForm<unknown> | undefined;
+  readonly omitEmpty?: boolean;
   zero(): unknown;
 }
 
@@ -82,7 +81,7 @@ export interface PlainMember {
  * @param defaults further fields that every value gets
  */
 export function plainStruct<Value>(
-  members: readonly PlainMember[],
+  members: Readonly<Record<string, PlainField>>,
   defaults: object = {},
 ): PlainForm<Value> | undefined {
   let source = "";
@@ -90,9 +89,9 @@ export function plainStruct<Value>(
   const fields: { name: string; form: PlainForm<unknown>; firstGroup: number }[] = [];
   // Copying a complete object is much faster than adding the fields one by one.
   const zeros: Record<string, unknown> = { ...defaults };
-  for (const { name, label, form, omitEmpty, zero } of members) {
+  for (const [name, { plain: form, omitEmpty, zero }] of Object.entries(members)) {
     if (form === undefined) return undefined;
-    const entry = `${source === "" ? "" : ","}${label}${form.source}`;
+    const entry = `${source === "" ? "" : ","}${goString(name)}:${form.source}`;
     source += source !== "" && omitEmpty ? `(?:${entry})?` : entry;
     fields.push({ name, form, firstGroup: groups });
     zeros[name] = zero();

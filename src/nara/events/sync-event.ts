@@ -21,14 +21,13 @@ import {
   type GoType,
   int64,
   omitEmpty,
-  plainMembers,
   pointer,
   struct,
   text,
   type ValueOf,
 } from "../codec/go-types.ts";
 import { hashId } from "../codec/hash-id.ts";
-import { type JsonLimits, type JsonReader, plazaLimits } from "../codec/json-reader.ts";
+import type { JsonLimits, JsonReader } from "../codec/json-reader.ts";
 import { type PlainReader, plainReader, plainStruct, plainWord } from "../codec/plain-form.ts";
 import { utf8Length } from "../codec/utf8.ts";
 import { isValidPeerName } from "../identity/names.ts";
@@ -124,7 +123,7 @@ export const wireEvent: GoType<WireEvent> = {
  */
 export function decodeSyncEvent(
   source: string,
-  limits: JsonLimits = plazaLimits,
+  limits?: JsonLimits,
 ): Outcome<SyncEvent, DropReason> {
   const wire = decodeGo(wireEvent, source, limits);
   return wire.ok ? fromWire(wire.value) : wire;
@@ -244,7 +243,7 @@ const plainReaders: ReadonlyMap<string, PlainReader<WireEvent>> = new Map(
     // memory.
     const svc = { ...text, plain: plainWord(kind) };
     const fields = { ...envelope, svc, [payloadKey]: payload };
-    const form = plainStruct<WireEvent>(plainMembers(fields), emptyWireEvent);
+    const form = plainStruct<WireEvent>(fields, emptyWireEvent);
     return form === undefined ? [] : [[kind, plainReader(form)] as const];
   }),
 );

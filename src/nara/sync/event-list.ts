@@ -5,14 +5,7 @@
 
 import { sha256 } from "#sha256";
 import type { DropReason } from "../base/drops.ts";
-import {
-  maxBatchBytes,
-  maxBatchEvents,
-  maxCountedEvents,
-  maxDepth,
-  maxFrameBytes,
-  maxStringBytes,
-} from "../base/limits.ts";
+import { maxBatchBytes, maxBatchEvents, maxCountedEvents, maxFrameBytes } from "../base/limits.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { Clock, KeyPair, SignatureClaim } from "../base/ports.ts";
 import { decodeBase64, encodeBase64 } from "../codec/base64.ts";
@@ -27,6 +20,7 @@ import {
   nextElement,
   nextMember,
   peek,
+  plazaLimits,
   readKey,
   readNull,
   refuseJson,
@@ -133,12 +127,7 @@ const pieceUnits = 2 * maxFrameBytes;
 /** Elements that are read in one step, which takes about half a ms. */
 const pieceElements = 256;
 
-const limits: JsonLimits = {
-  size: maxBatchBytes,
-  depth: maxDepth,
-  entries: maxCountedEvents,
-  stringBytes: maxStringBytes,
-};
+const limits: JsonLimits = { ...plazaLimits, size: maxBatchBytes, entries: maxCountedEvents };
 
 const idOnly = struct({ id: text });
 

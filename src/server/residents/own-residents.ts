@@ -2,7 +2,14 @@
 import { LRUCache } from "lru-cache";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { accept } from "../../nara/base/outcome.ts";
-import { type Cancel, type ErasedNaras, type Guide, maxGuides, noMesh, type Ports } from "../../nara/base/ports.ts";
+import {
+  type Cancel,
+  type ErasedNaras,
+  type Guide,
+  maxGuides,
+  noMesh,
+  type Ports,
+} from "../../nara/base/ports.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { heyThereTopic } from "../../nara/events/presence.ts";
 import { encodeSyncEvent, newestFirst, withKnownId } from "../../nara/events/sync-event.ts";
@@ -26,7 +33,12 @@ import type { EmbeddedNaras } from "./embedded-naras.ts";
 import type { GuardedResident } from "./heap-guard.ts";
 import { createMemories } from "./memories.ts";
 import { minuteOfDay } from "./node-host.ts";
-import { type Residents, startResidents, startWebsiteResidents, websiteMemory, type Resident } from "./residents.ts";
+import {
+  type Residents,
+  startResidents,
+  startWebsiteResidents,
+  websiteMemory,
+} from "./residents.ts";
 import { soulsOfVillage } from "./souls.ts";
 import { createTroupe, createWelcome, startDailyLife } from "./troupe.ts";
 

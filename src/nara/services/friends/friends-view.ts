@@ -5,8 +5,30 @@ import type { ServiceContext } from "../../runtime/service.ts";
 import type { DreamPicture } from "../../user-data/dream-picture.ts";
 import type { UserData } from "../../user-data/user-data.ts";
 import type { Score } from "../rock-paper-scissors.ts";
-import { blockedCards, blockedNaras, type Friend, findFriend, isBlocked, listFriends, listOpenInvitations, listRequests, type Pats, readPats } from "./contacts.ts";
-import { type Conversations, compareMessages, type FriendGame, type FriendMessage, findCurrentGame, type GameRecord, latestOf, listGames, type MailState, noScore } from "./conversations.ts";
+import {
+  blockedCards,
+  blockedNaras,
+  type Friend,
+  findFriend,
+  isBlocked,
+  listFriends,
+  listOpenInvitations,
+  listRequests,
+  type Pats,
+  readPats,
+} from "./contacts.ts";
+import {
+  type Conversations,
+  compareMessages,
+  type FriendGame,
+  type FriendMessage,
+  findCurrentGame,
+  type GameRecord,
+  latestOf,
+  listGames,
+  type MailState,
+  noScore,
+} from "./conversations.ts";
 import type { FarFriend, FarFriends } from "./far-friends.ts";
 import { fullCodeOf, type Invitation, shortCodeOf } from "./invitation.ts";
 import type { NaraCard } from "./mail.ts";

@@ -6,7 +6,7 @@
 import { eventKinds } from "../../events/sync-event.ts";
 import type { MemoryMode } from "../../identity/host.ts";
 import { withoutEvidence } from "../../sync/sync-request.ts";
-import type { GuidePolicy, Trust } from "../../trust/trust.ts";
+import type { GuidePolicy } from "../../trust/trust.ts";
 import { type PullBudget, type Pulled, type PullJob, peersWith } from "./pull.ts";
 
 /** How much a nara fetches after its start. */

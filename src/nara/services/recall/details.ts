@@ -1,24 +1,13 @@
 /** The details that pages show about single naras and the map. They are computed on request. */
-import { msOf, secondsOf } from "../../base/nanoseconds.ts";
+import { msOf } from "../../base/nanoseconds.ts";
 import { mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
 import { type Coordinate, isFinitePlace } from "../../identity/barrio.ts";
-import { provenOnly, type FactReader } from "../../ledger/queries.ts";
+import { provenOnly } from "../../ledger/queries.ts";
 import { uptimePeriods } from "../../life/reports.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { distanceMs } from "../../projections/proximity.ts";
 import type { ReaderDeps, ServiceContext } from "../../runtime/service.ts";
 import type { CloutPlace } from "../own-clout/clout-ladder.ts";
-import type { Clock } from "../../base/ports.ts";
-import type { TierOf } from "../../base/tiers.ts";
-import type { Ledger } from "../../ledger/ledger.ts";
-import type { Lives } from "../../life/lives.ts";
-import type { CloutGiver } from "../../projections/clout.ts";
-import type { Projections } from "../../projections/projections.ts";
-import { isVerifiedVoter } from "../../trust/checkpoint-proof.ts";
-import type { IgnoredTeases } from "../../trust/intake.ts";
-import { type CheckpointView, figuresView } from "../checkpoints/checkpoints-view.ts";
-import { type CloutLadderParts, canGuessOpinions, cloutAccordingTo, type ScoresByGuide } from "./clout-ladder.ts";
-import type { AcquaintanceView, DistanceView, LifeView } from "./recall-view.ts";
 
 export type AcquaintanceView = ReturnType<typeof acquaintance>;
 

@@ -1,13 +1,17 @@
 /** How an event appears in the timeline and in other lists of a page. */
 import { msOf } from "../../base/nanoseconds.ts";
-import type { Texts, CurrentTexts } from "../../base/texts.ts";
+import type { Texts } from "../../base/texts.ts";
 import type { EventDescription } from "../../events/event-kind.ts";
-import { isEvidence, isNotice, isOwnIdea, socialAction } from "../../events/social.ts";
 import { jokeKeyOfReason } from "../../events/gestures.ts";
-import { actorOf, describeEvent, type EventKindName, type SyncEvent, targetOf } from "../../events/sync-event.ts";
+import { isEvidence, isNotice, isOwnIdea, socialAction } from "../../events/social.ts";
+import {
+  actorOf,
+  describeEvent,
+  type EventKindName,
+  type SyncEvent,
+  targetOf,
+} from "../../events/sync-event.ts";
 import type { ReaderDeps, TimelineNote } from "../../runtime/service.ts";
-import type { Ledger } from "../../ledger/ledger.ts";
-import type { TimelineEntry } from "./recall-view.ts";
 
 /** The kind of an event, or what else a line of the timeline is about. */
 type TimelineKind = EventKindName | TimelineNote["kind"] | "plaza" | "key-conflict";

@@ -1,19 +1,21 @@
 /** Explains an event with the beliefs that follow from it, and a belief with the events behind it. */
 import { msOf, nsOfMs, secondsOf } from "../../base/nanoseconds.ts";
-import { actorOf, bringsKey, encodeSyncEvent, isSigned, newestFirst, type SyncEvent, targetOf } from "../../events/sync-event.ts";
+import {
+  actorOf,
+  bringsKey,
+  encodeSyncEvent,
+  isSigned,
+  newestFirst,
+  type SyncEvent,
+  targetOf,
+} from "../../events/sync-event.ts";
 import type { OnlineState } from "../../identity/looks.ts";
 import { foldLife, provenOnlineMs, unknownLife } from "../../life/fold.ts";
 import { foldInput, type Life, type LifeInput, type Lives, lifeFrom } from "../../life/lives.ts";
 import { pastFromReports } from "../../life/past.ts";
 import { reportedUptime, reportsAbout } from "../../life/reports.ts";
 import type { ReaderDeps } from "../../runtime/service.ts";
-import { entryOf, type EntryParts } from "./event-entries.ts";
-import type { Clock } from "../../base/ports.ts";
-import type { Ledger } from "../../ledger/ledger.ts";
-import type { Projections } from "../../projections/projections.ts";
-import type { IntakeSource } from "../../trust/gate.ts";
-import type { IgnoredTeases } from "../../trust/intake.ts";
-import { type Belief, type BeliefView, type EventEffect, type EventView, maxReasonsShown } from "./recall-view.ts";
+import { entryOf } from "./event-entries.ts";
 
 type Memory = ReaderDeps<
   "arrivalOf" | "clock" | "ignoredTeases" | "ledger" | "lives" | "projections" | "texts"

@@ -2,25 +2,21 @@
  * What a nara tells its owner about its memory: how much it holds, single events, and the reasons for its
  * beliefs. The details are too large for the view, so they are commands.
  */
+
+import * as v from "valibot";
 import { wholeNumber } from "../../base/schemas.ts";
 import type { Texts } from "../../base/texts.ts";
 import { hasWords } from "../../codec/written-text.ts";
 import type { EventKindName, SyncEvent } from "../../events/sync-event.ts";
 import type { MemoryMode } from "../../identity/host.ts";
-import type { ForgetReason } from "../../ledger/ledger-types.ts";
-import type { Ledger } from "../../ledger/ledger.ts";
+import type { ForgetReason, Ledger } from "../../ledger/ledger.ts";
 import { builtInService, type ReaderDeps } from "../../runtime/service.ts";
-import { query, shortText, command, type SchemasOf } from "../../runtime/service-api.ts";
+import { query, shortText } from "../../runtime/service-api.ts";
 import { coordinatesService } from "../coordinates/coordinates.ts";
 import { ownCloutService } from "../own-clout/own-clout.ts";
-import { acquaintance, distances, lifeViewOf, chainOf } from "./details.ts";
-import { descriptionOf, entryOf, jokeKeyOfEvent, type EntryParts } from "./event-entries.ts";
-import { explainBeliefs, explainEvent, createExplanations } from "./explanations.ts";
-import { accept } from "../../base/outcome.ts";
-import { isOnline } from "../../neighbours/neighbour.ts";
-import { cloutLadder, createGuideOpinions } from "./clout-ladder.ts";
-import type { MemoryOfKind, MemoryPage, MemoryQuery, MemoryView } from "./recall-view.ts";
-import * as v from "valibot";
+import { acquaintance, distances, lifeViewOf } from "./details.ts";
+import { descriptionOf, entryOf, jokeKeyOfEvent } from "./event-entries.ts";
+import { explainBeliefs, explainEvent } from "./explanations.ts";
 
 const textList = (maxLength: number): v.GenericSchema<readonly string[]> =>
   v.pipe(v.array(shortText), v.maxLength(maxLength));
