@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { Nara } from "../../src/nara/nara.ts";
 import { builtInService } from "../../src/nara/runtime/service.ts";
-import { sealOf } from "../../src/nara/services/rock-paper-scissors.ts";
+import { sealOf } from "../../src/nara/services/rock-paper-scissors/rock-paper-scissors.ts";
 import { createRecord } from "../../src/nara/user-data/records.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 

@@ -19,7 +19,7 @@ import { ownCloutService } from "./own-clout/own-clout.ts";
 import { postcardsService } from "./postcards/postcards.ts";
 import { presenceService } from "./presence/presence.ts";
 import { recallService } from "./recall/recall.ts";
-import { rockPaperScissorsService } from "./rock-paper-scissors.ts";
+import { rockPaperScissorsService } from "./rock-paper-scissors/rock-paper-scissors.ts";
 import { socialService } from "./social/social.ts";
 import { stashService } from "./stash/stash.ts";
 import { trendsService } from "./trends.ts";

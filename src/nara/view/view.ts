@@ -67,7 +67,7 @@ export type {
   MemoryQuery,
   MemoryView,
 } from "../services/recall/recall.ts";
-export type { Score } from "../services/rock-paper-scissors.ts";
+export type { Score } from "../services/rock-paper-scissors/rock-paper-scissors.ts";
 export type { StashView } from "../services/stash/stash.ts";
 export type { SyncState, SyncView } from "../services/user-data/sync.ts";
 

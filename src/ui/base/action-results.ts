@@ -1,8 +1,7 @@
 /** The results of a tease, a wave and a game of rock-paper-scissors, and the sentences that report them. */
-
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Hand } from "../../nara/events/gestures.ts";
-import type { GameResult } from "../../nara/services/rock-paper-scissors.ts";
+import type { GameResult } from "../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
 import { type CommandResults, compareHands, handIcons, hands } from "../../worker/protocol.ts";
 import { withJoke } from "./spoken-lines.ts";
 

@@ -3,7 +3,7 @@
  * that interprets the timeline, the postcards and the news of friends. The scene, the diary and the album
  * read it (docs/explanation/living-scene.md).
  */
-import type { GameResult } from "../../nara/services/rock-paper-scissors.ts";
+import type { GameResult } from "../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type {
   CarriedPostcard,
   FriendView,

@@ -3,11 +3,22 @@ import { accept, refuse } from "../../nara/base/outcome.ts";
 import { english } from "../../nara/base/texts.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
 import { createIdleNara } from "../../nara/testing/idle-nara.ts";
+import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { eventFilesService } from "../hosted-nara/event-files.ts";
+import { outboxService } from "../hosted-nara/outbox.ts";
+import { visitsService } from "../hosted-nara/visits.ts";
+import { createMemoryValues } from "../testing/memory-values.ts";
 import { ask, createTestHost, visit } from "../testing/test-host.ts";
 import { createHostCommands } from "./commands.ts";
 
 test("no command of the host hides one of a service", () => {
-  const ofServices = [...createIdleNara().runtime.commands.keys()];
+  const values = createMemoryValues();
+  const ofDevice = [
+    visitsService(values),
+    outboxService(values, async () => false),
+    eventFilesService(createVirtualClock(), false),
+  ];
+  const ofServices = [...createIdleNara(ofDevice).runtime.commands.keys()];
   expect(ofServices).toContain("play");
   // Declaring the commands calls nothing of the runner.
   const ofHost = createHostCommands({} as never, {} as never);

@@ -289,8 +289,8 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
 
   const markErased = async ({ identity, unlock }: Running): Promise<void> => {
     await deps.storage.set(erasedFlagOf(identity), true);
-    if (!isStopped) phase = { status: "erased", identity, unlock };
-    else unlock();
+    if (isStopped) unlock();
+    else phase = { status: "erased", identity, unlock };
   };
 
   /** Erases the nara at its server, and then signs out. */

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import { alwaysEnglish } from "../../nara/base/texts.ts";
+import { createIdleNara } from "../../nara/testing/idle-nara.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { createMemoryValues } from "../testing/memory-values.ts";
 import { outboxService } from "./outbox.ts";
@@ -81,4 +82,24 @@ test("invalid postcards and too many are refused, but not those that cannot be s
   expect((await outbox.send(" ")).ok).toBe(false);
   for (let number = 0; number < 11; number++) await outbox.send(`postcard ${number}`);
   expect(outbox.postcards()).toHaveLength(10);
+});
+
+test("a nara shows the postcards that were stored before it started, and tells pages of changes", async () => {
+  const clock = createVirtualClock();
+  const stored = { naraId: "earlier", messages: ["one"] };
+  const service = outboxService(
+    createMemoryValues({ "unsent postcards": stored }),
+    async () => false,
+  );
+  const nara = createIdleNara([service], clock);
+  const deltas: object[] = [];
+  nara.watch((delta) => deltas.push(delta));
+  nara.start();
+  await clock.advance(1000);
+  expect(nara.view()).toMatchObject({ outbox: [{ message: "one", state: "failed" }] });
+  await nara.runtime.commands.get("queuePostcard")?.run(["one"]);
+  await clock.advance(1000);
+  expect(deltas).toContainEqual({ outbox: [{ id: "one", message: "one", state: "waiting" }] });
+  void nara.stop();
+  await clock.advance(5000);
 });

@@ -13,7 +13,7 @@ import { sendResults } from "../../base/server-api.ts";
 import { compareHands, type Hand, hands } from "../../events/gestures.ts";
 import { collection } from "../../user-data/records.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
-import type { Score } from "../rock-paper-scissors.ts";
+import type { Score } from "../rock-paper-scissors/rock-paper-scissors.ts";
 import { contentSchema, type MessageContent, maxSequence, sequenceSchema } from "./mail.ts";
 
 export const messageSchema = v.object({

@@ -4,7 +4,7 @@ import { jokeKeyOfReason } from "../../events/gestures.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { DreamPicture } from "../../user-data/dream-picture.ts";
 import type { UserData } from "../../user-data/user-data.ts";
-import type { Score } from "../rock-paper-scissors.ts";
+import type { Score } from "../rock-paper-scissors/rock-paper-scissors.ts";
 import {
   blockedCards,
   blockedNaras,

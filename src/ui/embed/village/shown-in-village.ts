@@ -2,7 +2,7 @@
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import { isGeneratedName, isVillageResidentName } from "../../../nara/identity/names.ts";
-import type { GameResult } from "../../../nara/services/rock-paper-scissors.ts";
+import type { GameResult } from "../../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { NeighbourView } from "../../../nara/view/view.ts";
 import type { NaraView } from "../../../nara/view/view-parts.ts";
 import { outdatedAfterMs } from "../../features/scene/scene-queue.ts";

@@ -1,7 +1,7 @@
 /** A dialog to play rock-paper-scissors. A neighbour's nara answers at once. A friend answers in person. */
 import { createSignal, For, type JSX, Show } from "solid-js";
 import type { Hand } from "../../../nara/events/gestures.ts";
-import type { GameResult } from "../../../nara/services/rock-paper-scissors.ts";
+import type { GameResult } from "../../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { FriendView } from "../../../nara/view/view.ts";
 import type { Mood } from "../../../shared/creature/face.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";

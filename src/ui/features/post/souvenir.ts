@@ -5,7 +5,7 @@
  */
 
 import { type Accessor, createEffect, createMemo, createSignal, on } from "solid-js";
-import type { GameResult } from "../../../nara/services/rock-paper-scissors.ts";
+import type { GameResult } from "../../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { Souvenir } from "../../../nara/services/user-data/album.ts";
 import type {
   Aura,

@@ -11,14 +11,14 @@
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import { sha256Hex } from "#sha256";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
-import { createRateLimit } from "../base/token-bucket.ts";
-import { struct, text, type ValueOf } from "../codec/go-types.ts";
-import { compareHands, type Hand, handIcons, hands } from "../events/gestures.ts";
-import type { Personality } from "../identity/looks.ts";
-import { meshRequest } from "../runtime/message-patterns.ts";
-import { type Addressee, builtInService, type TimelineNote } from "../runtime/service.ts";
-import { command, shortText } from "../runtime/service-api.ts";
+import { accept, type Outcome, refuse } from "../../base/outcome.ts";
+import { createRateLimit } from "../../base/token-bucket.ts";
+import { struct, text, type ValueOf } from "../../codec/go-types.ts";
+import { compareHands, type Hand, handIcons, hands } from "../../events/gestures.ts";
+import type { Personality } from "../../identity/looks.ts";
+import { meshRequest } from "../../runtime/message-patterns.ts";
+import { type Addressee, builtInService, type TimelineNote } from "../../runtime/service.ts";
+import { command, shortText } from "../../runtime/service-api.ts";
 
 /** The games of rock-paper-scissors in which the user chose the hand. */
 export interface Score {

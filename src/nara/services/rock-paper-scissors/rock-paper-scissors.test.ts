@@ -1,15 +1,15 @@
 /** The game on the mock runtime: alice is the nara under test, bob is a simulated peer. */
 import { expect, test } from "vitest";
-import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
-import { english } from "../base/texts.ts";
-import { compareHands, hands } from "../events/gestures.ts";
-import { unknownHost } from "../identity/host.ts";
-import { openManners } from "../identity/manners.ts";
-import type { Neighbour } from "../neighbours/neighbour.ts";
-import { zeroStatus } from "../neighbours/status.ts";
-import { builtInService, type TimelineNote } from "../runtime/service.ts";
-import { createMockRuntime, type MockPeer, mockAddressOf } from "../testing/mock-runtime.ts";
-import { createSeededRandom } from "../testing/seeded-random.ts";
+import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
+import { english } from "../../base/texts.ts";
+import { compareHands, hands } from "../../events/gestures.ts";
+import { unknownHost } from "../../identity/host.ts";
+import { openManners } from "../../identity/manners.ts";
+import type { Neighbour } from "../../neighbours/neighbour.ts";
+import { zeroStatus } from "../../neighbours/status.ts";
+import { builtInService, type TimelineNote } from "../../runtime/service.ts";
+import { createMockRuntime, type MockPeer, mockAddressOf } from "../../testing/mock-runtime.ts";
+import { createSeededRandom } from "../../testing/seeded-random.ts";
 import {
   answerMs,
   challenge,
