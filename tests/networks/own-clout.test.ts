@@ -4,7 +4,7 @@ import * as v from "valibot";
 import { expect, test } from "vitest";
 import { openManners } from "../../src/nara/identity/manners.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { ownCloutView } from "../../src/nara/services/own-clout/own-clout-view.ts";
+import { ownCloutView } from "../../src/nara/services/own-clout/own-clout.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import type { OwnCloutView } from "../../src/nara/view/view.ts";

@@ -5,7 +5,7 @@
 
 import { expect } from "vitest";
 import type { SyncEvent } from "../../src/nara/events/sync-event.ts";
-import type { Coordinate } from "../../src/nara/identity/barrio.ts";
+import { type Coordinate, distanceMs } from "../../src/nara/identity/barrio.ts";
 import { foldLife, unknownLife } from "../../src/nara/life/fold.ts";
 import {
   reportedPresence,
@@ -22,8 +22,8 @@ import {
   halfLifeS,
 } from "../../src/nara/projections/clout.ts";
 import { createProjections, type Projections } from "../../src/nara/projections/projections.ts";
-import { distanceMs, nearClout } from "../../src/nara/projections/proximity.ts";
 import { trimmedMean } from "../../src/nara/services/checkpoints/voting.ts";
+import { nearClout } from "../../src/nara/services/postcards/route.ts";
 import { startTimeConsensus } from "../../src/nara/services/presence/message-handlers.ts";
 import type { Personality } from "../../src/nara/view/view.ts";
 import {

@@ -13,7 +13,6 @@ import { decodeGo } from "../../src/nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { createVault, seal, symmetricKey, unseal } from "../../src/nara/identity/seal.ts";
 import { builtInService, type ServiceContext } from "../../src/nara/runtime/service.ts";
-import { createKeeper, createNoteReturns } from "../../src/nara/services/stash/keeper.ts";
 import {
   type ConfidantClient,
   createConfidantClient,
@@ -24,11 +23,7 @@ import {
   stashResponse,
   stashStore,
 } from "../../src/nara/services/stash/messages.ts";
-import {
-  type Candidate,
-  checkConfidants,
-  whyNotFound,
-} from "../../src/nara/services/stash/note-plan.ts";
+import type { Candidate } from "../../src/nara/services/stash/note-plan.ts";
 import { createOwnNote, type OwnNote } from "../../src/nara/services/stash/own-note.ts";
 import { stashService } from "../../src/nara/services/stash/stash.ts";
 import {
@@ -106,9 +101,16 @@ export async function checkStashSequence(
     else if (typeof part === "number")
       expect(part).toBe(new Set(calls.map(({ to_id }) => to_id)).size);
     else if (isData(part)) expect(givenBack).toContain(part);
-    else expect(await ourWords(part, outcomes)).toBe(part);
+    else if (part === "no confidant had our stash")
+      for (const outcome of outcomes)
+        expect(outcome).toMatchObject({ ok: false, isDeclined: true });
+    else if (!internalErrors.test(part)) expect(await ourWords(part, outcomes)).toBe(part);
   }
 }
+
+/** Errors of functions in the reference that have no counterpart here. No peer or user sees them. */
+const internalErrors =
+  /^no stash for |ToID is empty|^minimum \d+ confidants|^no stash data|^no confidants configured$/;
 
 const isData = (part: string): boolean => part.startsWith("{");
 
@@ -265,8 +267,7 @@ async function answerAgain(
 async function ourWords(text: string, outcomes: readonly Outcome<unknown>[]): Promise<string> {
   const spoken = outcomes.flatMap((outcome) => (outcome.ok ? [] : [outcome.refusal]));
   const unregistered = /peer not registered: (?<id>.*)$/.exec(text)?.groups?.id;
-  const number = Number(/(?:only found|only have) (?<count>\d+)$/.exec(text)?.groups?.count);
-  const nobodys = /^no stash for (?<id>.*)$/.exec(text)?.groups?.id;
+  const number = Number(/only found (?<count>\d+)$/.exec(text)?.groups?.count);
   const { nara, mock } = bystander();
   const refusalOf = async (
     asked: Outcome<unknown> | Promise<Outcome<unknown>>,
@@ -281,31 +282,8 @@ async function ourWords(text: string, outcomes: readonly Outcome<unknown>[]): Pr
       createConfidantClient(nara).storeWith({ name: "", id: unregistered }, nothing),
     );
   }
-  if (nobodys !== undefined)
-    return refusalOf(
-      createNoteReturns(
-        nara,
-        createKeeper(() => 5),
-      ).push(nobodys),
-    );
-  if (text.includes("ToID is empty")) {
-    return refusalOf(createConfidantClient(nara).storeWith({ name: "", id: "" }, nothing));
-  }
   if (text.startsWith("failed to auto-select")) {
     return refusalOf(mineAmong(nara, number).write("hello"));
-  }
-  if (text.startsWith("minimum")) {
-    const mine = mineAmong(nara, number);
-    void mine.write("hello");
-    await mock.clock.advance(10_000);
-    return refusalOf(checkConfidants(mine.situation()));
-  }
-  if (text === "no stash data to distribute")
-    return refusalOf(checkConfidants(mineAmong(nara, 3).situation()));
-  if (text === "no confidants configured") return whyNotFound([]);
-  if (text === "no confidant had our stash") {
-    expect(spoken.every((said) => said.endsWith("has no stash for us"))).toBe(true);
-    return whyNotFound(friends(spoken.length));
   }
   return spoken.at(-1) ?? "";
 }

@@ -3,7 +3,7 @@
  * §6).
  */
 import { expect } from "vitest";
-import { distanceMs } from "../../src/nara/projections/proximity.ts";
+import { distanceMs } from "../../src/nara/identity/barrio.ts";
 import { moveByPing } from "../../src/nara/services/coordinates/coordinates.ts";
 import { coverSections, testCases } from "./support.ts";
 

@@ -133,3 +133,12 @@ function codePoint(code: number): string {
   const exists = code >= 0 && code <= 0x10ffff && (code < 0xd800 || code > 0xdfff);
   return exists ? String.fromCodePoint(code) : "\ufffd";
 }
+
+/** The expected round trip between two coordinates, ms; undefined if one is not known. */
+export function distanceMs(
+  left: Coordinate | undefined,
+  right: Coordinate | undefined,
+): number | undefined {
+  if (left === undefined || right === undefined) return undefined;
+  return Math.sqrt((left.x - right.x) ** 2 + (left.y - right.y) ** 2) + left.height + right.height;
+}

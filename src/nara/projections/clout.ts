@@ -201,7 +201,7 @@ export function createResonance({ soulText, personality }: CloutGiver): (id: str
 }
 
 /** How many of a hundred teases a giver with this personality likes. */
-export function chanceOf({ agreeableness, sociability, chill }: Personality): number {
+function chanceOf({ agreeableness, sociability, chill }: Personality): number {
   const chance =
     50 + Math.trunc(sociability / 5) - Math.trunc(chill / 10) - Math.trunc(agreeableness / 20);
   return Math.min(95, Math.max(5, chance));
@@ -283,7 +283,7 @@ export interface CloutEffect {
 }
 
 /** @param resonates only used for types that `dependsOnResonance` */
-export function effectOf(
+function effectOf(
   { type, reason }: Pick<SocialPayload, "type" | "reason">,
   resonates: boolean,
 ): CloutEffect | undefined {

@@ -13,8 +13,7 @@ import type { Nara } from "../../nara/nara.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 import { historyService } from "../../nara/services/history/history.ts";
-import { ownCloutService } from "../../nara/services/own-clout/own-clout.ts";
-import { ownCloutView } from "../../nara/services/own-clout/own-clout-view.ts";
+import { ownCloutService, ownCloutView } from "../../nara/services/own-clout/own-clout.ts";
 import { isPersonal, type NaraView } from "../../nara/view/view-parts.ts";
 import type { KeyValues } from "../storage/database.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { maxCoordinateMs } from "../../base/limits.ts";
+import { distanceMs } from "../../identity/barrio.ts";
 import { averageRtt } from "../../neighbours/life-record.ts";
-import { distanceMs } from "../../projections/proximity.ts";
 import { createSeededRandom } from "../../testing/seeded-random.ts";
 import {
   chooseNextPing,

@@ -4,15 +4,13 @@
  * is emitted as a signed `ping` event. If requests go through a relay,
  * the round trip includes the way through it. (docs/reference/protocol/presence-and-life.md §6)
  */
-
 import { maxCoordinateMs } from "../../base/limits.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
 import type { Random } from "../../base/ports.ts";
 import { ping } from "../../events/ping.ts";
-import type { Coordinate } from "../../identity/barrio.ts";
+import { type Coordinate, distanceMs } from "../../identity/barrio.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { isPossibleCoordinate } from "../../neighbours/status.ts";
-import { distanceMs } from "../../projections/proximity.ts";
 import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { presenceService } from "../presence/presence.ts";
 

@@ -12,7 +12,6 @@ import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { dependsOnResonance, expectedClout } from "../../projections/clout.ts";
 import type { ReaderDeps, ServiceContext } from "../../runtime/service.ts";
 import { keepsSocial, remembers, remembersPostcards } from "../../trust/personality-filter.ts";
-import { tenthsOf } from "./own-clout-view.ts";
 
 export interface CloutPlace {
   readonly name: string;
@@ -20,6 +19,9 @@ export interface CloutPlace {
   /** From 1; 0 for a nara without clout. Naras with the same tenths of points share a place. */
   readonly place: number;
 }
+
+/** Pages show tenths of points. */
+export const tenthsOf = (points: number): number => Math.round(points * 10);
 
 /**
  * The order of naras by their clout. Home, the ladder and the page of a nara all take places from here.

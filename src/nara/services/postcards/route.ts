@@ -3,9 +3,8 @@
 import { maxPostcardHops } from "../../base/limits.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { compareUtf8 } from "../../codec/utf8.ts";
-import type { Coordinate } from "../../identity/barrio.ts";
+import { type Coordinate, distanceMs, isFinitePlace } from "../../identity/barrio.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
-import { nearClout } from "../../projections/proximity.ts";
 import { hopsOf } from "./chain.ts";
 
 /** A neighbour that is online and can be called. */
@@ -97,3 +96,24 @@ export const forwardText = (name: string, why: string): string =>
 /** Whether a refusal says that the nara has signed the postcard, and the journey has ended after it. */
 export const wasCarried = (why: string): boolean =>
   why.includes(stuckText) || why.includes("failed to forward to ");
+
+/**
+ * The part of their clout that very distant naras keep, and how fast the rest decreases with
+ * distance, ms (docs/reference/protocol/events-and-ledger.md §8, Proximity).
+ */
+const farShare = 0.7;
+const fadingMs = 100;
+
+/** Reduces clout by distance, for choosing a near neighbour. Unchanged if a coordinate is not known. */
+export function nearClout(
+  clout: number,
+  me: Coordinate | undefined,
+  peer: Coordinate | undefined,
+): number {
+  const ms = isKnown(me) && isKnown(peer) ? distanceMs(me, peer) : undefined;
+  if (ms === undefined) return clout;
+  return clout * (farShare + (1 - farShare) * Math.exp(-ms / fadingMs));
+}
+
+const isKnown = (place: Coordinate | undefined): boolean =>
+  place !== undefined && isFinitePlace(place);

@@ -1,11 +1,10 @@
 /** The details that pages show about single naras and the map. They are computed on request. */
 import { msOf } from "../../base/nanoseconds.ts";
 import { mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
-import { type Coordinate, isFinitePlace } from "../../identity/barrio.ts";
+import { type Coordinate, distanceMs, isFinitePlace } from "../../identity/barrio.ts";
 import { provenOnly } from "../../ledger/queries.ts";
 import { uptimePeriods } from "../../life/reports.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
-import { distanceMs } from "../../projections/proximity.ts";
 import type { ReaderDeps, ServiceContext } from "../../runtime/service.ts";
 import type { CloutPlace } from "../own-clout/clout-ladder.ts";
 

@@ -41,7 +41,7 @@ function scene(opensAtMs: number) {
 
 test("a note is sent back once, 100 to 599 ms after its owner has returned", async () => {
   const { mock, bob, triesMs, returns } = scene(0);
-  expect(returns.push(bob.name).ok).toBe(true);
+  returns.push(bob.name);
   returns.push(bob.name);
   await mock.clock.advance(60_000);
   expect(triesMs).toHaveLength(1);
@@ -68,11 +68,11 @@ test("after the owner has accepted the note, it is not sent again until the owne
   expect(triesMs).toHaveLength(3);
 });
 
-test("an unknown owner gets nothing", () => {
-  expect(scene(0).returns.push("carol")).toEqual({
-    ok: false,
-    refusal: "no stash for carol",
-  });
+test("an unknown owner gets nothing", async () => {
+  const { mock, triesMs, returns } = scene(0);
+  returns.push("carol");
+  await mock.clock.advance(60_000);
+  expect(triesMs).toEqual([]);
 });
 
 test("a flood of hey_theres causes one more copy after 45 s", async () => {

@@ -142,9 +142,8 @@ export function createNoteReturns(
       nara.emit(stashResponse, responseOf(kept.owner.id, "", kept), { to: kept.owner });
   };
 
-  const push = (ownerName: string): Outcome<void> => {
-    if (keeper.of(ownerName) === undefined) return refuse(`no stash for ${ownerName}`);
-    if (openReturns.has(ownerName)) return accept(undefined);
+  const push = (ownerName: string): void => {
+    if (keeper.of(ownerName) === undefined || openReturns.has(ownerName)) return;
     openReturns.add(ownerName);
     nara.after(minDelayMs + Math.floor(nara.random.fraction() * spreadMs), () =>
       sendBack(ownerName),
@@ -153,7 +152,6 @@ export function createNoteReturns(
       openReturns.delete(ownerName);
       if (restartedAgain.delete(ownerName)) push(ownerName);
     });
-    return accept(undefined);
   };
 
   return {

@@ -167,7 +167,6 @@ export function createConfidantClient(nara: Pick<ServiceContext, "me" | "clock" 
 
   return {
     async storeWith(to: Addressee, { nonce, ciphertext }: Sealed): Promise<ConfidantOutcome<void>> {
-      if (to.id === "") return refuse(`store request: ${noTarget}`);
       latestS = Math.max(latestS, secondsOf(clock.nowNs()));
       const payload = { owner_id: me.id, owner: me.name, nonce, ciphertext, ts: latestS };
       const answer = await nara.call(stashStore, payload, { to, timeoutMs: answerMs });
@@ -178,7 +177,6 @@ export function createConfidantClient(nara: Pick<ServiceContext, "me" | "clock" 
     },
 
     async requestFrom(to: Addressee): Promise<ConfidantOutcome<ReturnedNote>> {
-      if (to.id === "") return refuse(`request: ${noTarget}`);
       const payload = { owner_id: me.id, request_id: "" };
       const answer = await nara.call(stashRequest, payload, { to, timeoutMs: answerMs });
       if (!answer.ok) return refuse(`request: ${whyNot(answer.refusal, to)}`);
@@ -195,8 +193,6 @@ export function readReturnedNote(response: ResponsePayload): ReturnedNote | unde
   if (!found || nonce === null || ciphertext === null || ciphertext.length === 0) return undefined;
   return { nonce, ciphertext, storedAtS };
 }
-
-const noTarget = "mesh-only message has no target (ToID is empty)";
 
 function whyNot(refusal: CallRefusal, { id }: Addressee): string {
   switch (refusal.type) {

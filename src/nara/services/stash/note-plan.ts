@@ -9,7 +9,6 @@
  * Invariant: ask before overwriting. Another device may have stored a newer note, so a nara gets
  * the note only after it has said what it has.
  */
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 
 /** Number of naras that should keep the note (§4). */
 export const wantedConfidants = 3;
@@ -125,18 +124,8 @@ export const confidantsAmong = (peers: readonly NotePeer[]): readonly NotePeer[]
 export const keepers = ({ peers, version }: NoteSituation): readonly NotePeer[] =>
   confidantsAmong(peers).filter((peer) => holds(peer, version));
 
-/** Whether three naras keep the note. Refusals have the reference's words. */
-export function checkConfidants(situation: NoteSituation): Outcome<void> {
-  if (situation.version === undefined) return refuse("no stash data to distribute");
-  const count = keepers(situation).length;
-  if (count === 0) return refuse("no confidants configured");
-  if (count >= wantedConfidants) return accept(undefined);
-  return refuse(`minimum ${wantedConfidants} confidants required, only have ${count}`);
-}
-
-/** Why a search has found nothing, in the reference's words. */
-export const whyNotFound = (peers: readonly Candidate[]): string =>
-  peers.length === 0 ? "no confidants configured" : "no confidant had our stash";
+export const hasAllKeepers = (situation: NoteSituation): boolean =>
+  keepers(situation).length >= wantedConfidants;
 
 /** Whether a search may end: the naras that have answered weigh at least as much as the silent ones. */
 export function isSearchAnswered({ peers }: NoteSituation): boolean {
@@ -166,7 +155,7 @@ function chosenToKeep({ phase, version, peers }: NoteSituation, nowMs: number) {
 
 function nextToSearch(situation: NoteSituation): readonly NotePeer[] {
   const { phase, peers } = situation;
-  if (phase === "settled" || (phase === "recovering" && checkConfidants(situation).ok)) return [];
+  if (phase === "settled" || (phase === "recovering" && hasAllKeepers(situation))) return [];
   return searched(peers)
     .filter(({ state }) => state.is === "unasked")
     .slice(0, askedAtOnce);

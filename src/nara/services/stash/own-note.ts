@@ -25,8 +25,8 @@ import {
 } from "./note.ts";
 import {
   type Candidate,
-  checkConfidants,
   confidantsAmong,
+  hasAllKeepers,
   isSearchAnswered,
   keepers,
   type NotePeer,
@@ -37,7 +37,6 @@ import {
   plan,
   planAtStop,
   wantedConfidants,
-  whyNotFound,
 } from "./note-plan.ts";
 
 interface OwnNoteDeps {
@@ -205,13 +204,16 @@ export function createOwnNote(deps: OwnNoteDeps) {
   };
 
   const search = (durationMs: number): void => {
-    if (phase !== "settled" && !checkConfidants(situation()).ok) deps.askPlaza();
+    if (phase !== "settled" && !hasAllKeepers(situation())) deps.askPlaza();
     cancelSearch = nara.after(durationMs, () => {
       if (phase === "searching" && (link !== "ready" || !isSearchAnswered(situation()))) {
         for (const peer of peers.values()) if (peer.state.is === "paused") doubt(peer);
         search(2 * durationMs);
       } else {
-        if (phase === "searching") nara.log.info(whyNotFound(situation().peers));
+        if (phase === "searching")
+          nara.log.info(
+            peers.size === 0 ? "no confidants configured" : "no confidant had our stash",
+          );
         phase = "settled";
         earlySenders.clear();
         deps.onChange();
