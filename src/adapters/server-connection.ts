@@ -3,7 +3,6 @@ import {
   type Cancel,
   type Clock,
   type KeyPair,
-  type MeshTransport,
   noMesh,
   type Plaza,
   type PlazaClosed,
@@ -20,7 +19,7 @@ import { createTunnelClient, type TunnelClient } from "./mesh/tunnel-client.ts";
 import { withNewClientIds } from "./plaza/mqtt-plaza.ts";
 import { createWebSocketPlaza } from "./plaza/mqtt-web-socket.ts";
 
-export interface ServerConnectionParts extends Pick<Ports, "clock" | "random"> {
+export interface ServerConnectionOptions extends Pick<Ports, "clock" | "random"> {
   readonly identity: Identity;
   readonly keyPair: KeyPair;
   /** The default is English. */
@@ -56,13 +55,13 @@ const noRelay: TunnelClient = {
   stop: () => {},
 };
 
-export function connectToServer(parts: ServerConnectionParts): ServerConnection {
-  const { identity, keyPair, plazaUrl, relayUrl, clock, random } = parts;
+export function connectToServer(options: ServerConnectionOptions): ServerConnection {
+  const { identity, keyPair, plazaUrl, relayUrl, clock, random } = options;
   const { name, id } = identity;
   const openSocket = (url: string, protocols: string | string[]): WebSocket =>
-    new (parts.WebSocket ?? WebSocket)(url, protocols);
-  const plazaAt = (url: string) => createWebSocketPlaza({ url, texts: parts.texts, openSocket });
-  if (parts.isOnWebsite) return connectOnWebsite(plazaAt(plazaUrl), noRelay);
+    new (options.WebSocket ?? WebSocket)(url, protocols);
+  const plazaAt = (url: string) => createWebSocketPlaza({ url, texts: options.texts, openSocket });
+  if (options.isOnWebsite) return connectOnWebsite(plazaAt(plazaUrl));
   if (relayUrl === "") return { plaza: withNewClientIds(plazaAt(plazaUrl)), mesh: noRelay };
   const isPlazaOfServer = new URL("/", plazaUrl).href === new URL("/", relayUrl).href;
   const { server, ...mesh } = createTunnelClient({
@@ -72,7 +71,7 @@ export function connectToServer(parts: ServerConnectionParts): ServerConnection 
     openSocket,
     identity: { name, id, keyPair },
     seed: identity.soul.seed,
-    inVillage: isPlazaOfServer ? { near: parts.invitedBy ?? "" } : undefined,
+    inVillage: isPlazaOfServer ? { near: options.invitedBy ?? "" } : undefined,
   });
   const plazaIn = (village: number): Plaza =>
     // The nara announces its mesh address when the plaza opens, so others must be able to call it there.
@@ -218,10 +217,7 @@ export const keptChauTopic = "chau";
  * A village has no relay. So a nara leaves its chau with the plaza of the village, which publishes it if the
  * nara disappears (docs/explanation/hosts.md).
  */
-function connectOnWebsite<Mesh extends MeshTransport>(
-  plaza: Plaza,
-  mesh: Mesh,
-): { readonly plaza: Plaza; readonly mesh: Mesh } {
+function connectOnWebsite(plaza: Plaza): ServerConnection {
   let link: PlazaLink | undefined;
   return {
     plaza: {
@@ -231,6 +227,9 @@ function connectOnWebsite<Mesh extends MeshTransport>(
         return link;
       },
     },
-    mesh: { ...mesh, leaveChau: (event: string) => link?.publish(keptChauTopic, utf8(event), 0) },
+    mesh: {
+      ...noRelay,
+      leaveChau: (event: string) => link?.publish(keptChauTopic, utf8(event), 0),
+    },
   };
 }

@@ -6,16 +6,7 @@ import { createListeners } from "../nara/base/listeners.ts";
 import type { Cancel, Clock } from "../nara/base/ports.ts";
 import type { TimeSource } from "./clock.ts";
 
-export interface ServerTime extends TimeSource {
-  /** What is added to the time of the device. */
-  offsetMs(): number;
-  /** Asks the server. This also happens when the clock of the device jumps. Never rejects. */
-  check(): Promise<void>;
-  /** Resolves when the server has answered for the first time. */
-  readonly known: Promise<void>;
-  /** @param listener is called when the offset has changed */
-  onChange(listener: (change: { readonly isFirstAnswer: boolean }) => void): Cancel;
-}
+export type ServerTime = ReturnType<typeof createServerTime>;
 
 export interface ServerTimeDeps extends Pick<Clock, "after"> {
   readonly device: TimeSource;
@@ -28,7 +19,7 @@ const toleranceMs = 3000;
 const requestTimeoutMs = 10_000;
 const askAgainAfterMs = 5000;
 
-export function createServerTime({ device, askServer, after }: ServerTimeDeps): ServerTime {
+export function createServerTime({ device, askServer, after }: ServerTimeDeps) {
   const changes = createListeners<{ readonly isFirstAnswer: boolean }>();
   /** It changes when somebody sets the clock, and in some browsers during a sleep. */
   const originMs = (): number => device.wallMs() - device.monotonicMs();
@@ -71,9 +62,13 @@ export function createServerTime({ device, askServer, after }: ServerTimeDeps): 
       return device.wallMs() + offsetMs;
     },
     monotonicMs: device.monotonicMs,
+    /** What is added to the time of the device. */
     offsetMs: () => offsetMs,
+    /** Asks the server. This also happens when the clock of the device jumps. Never rejects. */
     check,
+    /** Resolves when the server has answered for the first time. */
     known,
+    /** @param listener is called when the offset has changed */
     onChange: changes.add,
   };
 }

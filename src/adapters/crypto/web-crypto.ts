@@ -112,18 +112,14 @@ interface KeyEntry {
   key: CryptoKey | undefined;
 }
 
-interface KeyCache {
-  entryOf(publicKey: Uint8Array): KeyEntry;
-}
-
 /**
  * Removes the oldest key when it is full, and keys that the engine refuses. If two keys have the
  * same hash, only the later one is kept.
  */
-function createKeyCache(subtle: SubtleCrypto): KeyCache {
+function createKeyCache(subtle: SubtleCrypto) {
   const entries = new BoundedMap<number, KeyEntry>(maxKeptKeys);
   return {
-    entryOf(publicKey) {
+    entryOf(publicKey: Uint8Array): KeyEntry {
       const hash = hashOf(publicKey);
       const known = entries.get(hash);
       if (known !== undefined && equalBytes(known.publicKey, publicKey)) return known;

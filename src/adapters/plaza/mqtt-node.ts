@@ -1,12 +1,12 @@
 /** Connects to a plaza from Node, over TCP, TLS or WebSocket. */
 
 import { connect as connectTcp, isIP } from "node:net";
-import type { Duplex } from "node:stream";
 import { connect as connectTls } from "node:tls";
 import { createWebSocketStream, WebSocket } from "ws";
 import { accept, type Outcome } from "../../nara/base/outcome.ts";
 import type { Plaza } from "../../nara/base/ports.ts";
 import {
+  type BrokerConnection,
   createMqttPlaza,
   reasonOfHttpAnswer,
   reasonOfNodeSocket,
@@ -36,10 +36,10 @@ export function createNodePlaza(settings: NodePlazaSettings): Outcome<Plaza> {
       user: settings.user ?? url.user,
       password: settings.password ?? url.password,
       writeCache: true,
-      openConnection: () => {
-        const { stream, reason } = openBrokerStream(url, insecure);
-        return { stream, explain: async () => reason() };
-      },
+      openConnection: () =>
+        url.scheme === "ws" || url.scheme === "wss"
+          ? openWebSocket(url, insecure)
+          : openSocket(url, insecure),
     }),
   );
 }
@@ -50,27 +50,8 @@ const openTimeoutMs = 10_000;
 /** Size of one WebSocket message. It may contain several packets; naras accept up to 256 KB in each. */
 const maxMessageBytes = 4 * 1024 * 1024;
 
-export interface BrokerStream {
-  /** Accepts bytes even before the connection is open. Its errors are handled here. */
-  readonly stream: Duplex;
-  /** Resolves when the connection is open, rejects if it cannot be opened. */
-  readonly opened: Promise<void>;
-  /** Why it failed or ended, if that is known. */
-  reason(): string | undefined;
-}
-
-/**
- * Opens a connection to a broker from Node: TCP, TLS or WebSocket, by the URL's scheme.
- *
- * @param insecure accept any certificate.
- */
-function openBrokerStream(url: PlazaUrl, insecure: boolean): BrokerStream {
-  return url.scheme === "ws" || url.scheme === "wss"
-    ? openWebSocket(url, insecure)
-    : openSocket(url, insecure);
-}
-
-function openSocket(url: PlazaUrl, insecure: boolean): BrokerStream {
+/** @param insecure accepts any certificate */
+function openSocket(url: PlazaUrl, insecure: boolean): BrokerConnection {
   const { host, port } = url;
   const secure = url.scheme === "mqtts";
   const socket = secure
@@ -86,25 +67,14 @@ function openSocket(url: PlazaUrl, insecure: boolean): BrokerStream {
   socket.on("error", (error) => {
     fault ??= error;
   });
-  const opened = new Promise<void>((resolve, reject) => {
-    socket.setTimeout(openTimeoutMs, () =>
-      socket.destroy(Object.assign(new Error("no answer in time"), { code: "ETIMEDOUT" })),
-    );
-    socket.once(secure ? "secureConnect" : "connect", () => {
-      socket.setTimeout(0);
-      resolve();
-    });
-    socket.once("close", () => reject(fault ?? new Error("closed")));
-  });
-  opened.catch(() => {});
-  return {
-    stream: socket,
-    opened,
-    reason: () => (fault === undefined ? undefined : reasonOfNodeSocket(fault, url.address)),
-  };
+  socket.setTimeout(openTimeoutMs, () =>
+    socket.destroy(Object.assign(new Error("no answer in time"), { code: "ETIMEDOUT" })),
+  );
+  socket.once(secure ? "secureConnect" : "connect", () => socket.setTimeout(0));
+  return { stream: socket, explain: async () => fault && reasonOfNodeSocket(fault, url.address) };
 }
 
-function openWebSocket(url: PlazaUrl, insecure: boolean): BrokerStream {
+function openWebSocket(url: PlazaUrl, insecure: boolean): BrokerConnection {
   const socket = new WebSocket(url.address + url.query, ["mqtt"], {
     rejectUnauthorized: !insecure,
     handshakeTimeout: openTimeoutMs,
@@ -118,28 +88,21 @@ function openWebSocket(url: PlazaUrl, insecure: boolean): BrokerStream {
     refusal = reasonOfHttpAnswer(statusCode, url.address);
     socket.terminate();
   });
-  const opened = new Promise<void>((resolve, reject) => {
-    socket.once("open", () => {
-      isOpen = true;
-      resolve();
-    });
-    socket.once("error", (error) => {
-      fault ??= error;
-      reject(error);
-    });
-    socket.once("close", (code, reason) => {
-      closeReason = reasonOfWebSocket({ code, reason: reason.toString() }, isOpen, url.address);
-      reject(fault ?? new Error("closed"));
-    });
+  socket.once("open", () => {
+    isOpen = true;
   });
-  opened.catch(() => {});
+  socket.once("error", (error) => {
+    fault ??= error;
+  });
+  socket.once("close", (code, reason) => {
+    closeReason = reasonOfWebSocket({ code, reason: reason.toString() }, isOpen, url.address);
+  });
   const stream = createWebSocketStream(socket);
   stream.on("error", () => {});
   stream.on("end", () => stream.destroy());
   return {
     stream,
-    opened,
-    reason: () =>
+    explain: async () =>
       refusal ?? (fault === undefined ? closeReason : reasonOfNodeSocket(fault, url.address)),
   };
 }

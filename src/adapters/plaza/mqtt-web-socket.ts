@@ -4,8 +4,10 @@ import type { Duplex, Writable } from "node:stream";
 import { concatBytes } from "@noble/hashes/utils.js";
 import { refuse } from "../../nara/base/outcome.ts";
 import type { Plaza } from "../../nara/base/ports.ts";
+import { waitAtMost } from "../../nara/base/retry.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
+import { after } from "../clock.ts";
 import {
   type BrokerConnection,
   createMqttPlaza,
@@ -49,13 +51,16 @@ export function createWebSocketPlaza(settings: WebSocketPlazaSettings): Plaza {
 
 function connectionOn(socket: WebSocket, address: string, texts?: CurrentTexts): BrokerConnection {
   let isOpened = false;
-  let isRefused = false;
+  let closeEvent: { readonly code: number; readonly reason: string } | undefined;
   let fault: unknown;
   socket.addEventListener("open", () => {
     isOpened = true;
   });
-  const closed = new Promise<{ readonly code: number; readonly reason: string }>((resolve) => {
-    socket.addEventListener("close", ({ code, reason }) => resolve({ code, reason }));
+  const closed = new Promise<void>((resolve) => {
+    socket.addEventListener("close", (event) => {
+      closeEvent = event;
+      resolve();
+    });
   });
   const stream = createWebSocketStream(socket, (error) => {
     fault = error;
@@ -63,16 +68,10 @@ function connectionOn(socket: WebSocket, address: string, texts?: CurrentTexts):
 
   return {
     stream,
-    isRefused: () => isRefused,
+    isRefused: () => fault === undefined && refusalCodes.some((code) => code === closeEvent?.code),
     explain: async () => {
       if (fault !== undefined) return reasonOf(fault, texts?.());
-      let timer: ReturnType<typeof setTimeout> | undefined;
-      const timeout = new Promise<undefined>((resolve) => {
-        timer = setTimeout(() => resolve(undefined), closeEventTimeoutMs);
-      });
-      const closeEvent = await Promise.race([closed, timeout]);
-      clearTimeout(timer);
-      isRefused = closeEvent !== undefined && refusalCodes.includes(closeEvent.code);
+      await waitAtMost({ after }, closeEventTimeoutMs, closed);
       return closeEvent && reasonOfWebSocket(closeEvent, isOpened, address, texts?.());
     },
   };

@@ -9,12 +9,7 @@ import type { Cancel } from "../base/ports.ts";
 import { backoffMs } from "../base/retry.ts";
 import type { ServiceContext } from "./service.ts";
 
-export interface BackgroundTask {
-  /** Resolves when a run that started after this call has ended, with whether it succeeded. */
-  run(): Promise<boolean>;
-  /** Prevents further runs. */
-  stop(): void;
-}
+export type BackgroundTask = ReturnType<typeof createBackgroundTask>;
 
 const backoff = { firstMs: 1000, maxMs: 30_000 };
 
@@ -26,7 +21,7 @@ export function createBackgroundTask(
   nara: Pick<ServiceContext, "after" | "random" | "log">,
   task: () => Promise<boolean>,
   intervalMs: () => number | undefined = () => undefined,
-): BackgroundTask {
+) {
   const mutex = pLimit(1);
   let queued: Promise<boolean> | undefined;
   let isStopped = false;
@@ -53,7 +48,9 @@ export function createBackgroundTask(
   };
 
   return {
+    /** Resolves when a run that started after this call has ended, with whether it succeeded. */
     run,
+    /** Prevents further runs. */
     stop() {
       isStopped = true;
       cancelTimer?.();

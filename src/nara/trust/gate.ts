@@ -75,13 +75,7 @@ export interface EventGateDeps {
   noteSkew?(author: string, aheadMs: number): void;
 }
 
-export interface EventGate {
-  /**
-   * Returns one judgement for each event, in the same order. All signatures are verified together. So
-   * events that bring keys must be judged before the events that need these keys. Never rejects.
-   */
-  judge(events: readonly SyncEvent[], source: IntakeSource): Promise<readonly Judgement[]>;
-}
+export type EventGate = ReturnType<typeof createEventGate>;
 
 const digestBytes = 32;
 const signatureBytes = 64;
@@ -90,7 +84,7 @@ const sliceBytes = digestBytes + signatureBytes;
 /** Number of decoded keys that are kept. */
 const maxDecodedKeys = 4096;
 
-export function createEventGate(deps: EventGateDeps): EventGate {
+export function createEventGate(deps: EventGateDeps) {
   const { clock, crypto, keyring, tierOf, me } = deps;
   const hasher = createTextHasher();
   const keyBytes = createKeyDecoder();
@@ -200,7 +194,14 @@ export function createEventGate(deps: EventGateDeps): EventGate {
     return { proof: "proven", event, signedWith, claimedId };
   };
 
-  const judge: EventGate["judge"] = async (events, source) => {
+  /**
+   * Returns one judgement for each event, in the same order. All signatures are verified together. So
+   * events that bring keys must be judged before the events that need these keys. Never rejects.
+   */
+  const judge = async (
+    events: readonly SyncEvent[],
+    source: IntakeSource,
+  ): Promise<readonly Judgement[]> => {
     const nowNs = clock.nowNs();
     const claims: SignatureClaim[] = [];
     // Creating many small arrays is slow, so all digests and signatures are in one buffer.

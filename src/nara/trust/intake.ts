@@ -60,42 +60,7 @@ export interface IntakeResult {
   readonly dropped: ReadonlyMap<DropReason, number>;
 }
 
-export interface Intake {
-  /**
-   * Processes a list of events. If there are more than `maxBatchEvents`, the rest is dropped. Never
-   * rejects.
-   *
-   * @param measure runs the work of adding each event, so that the sender can be charged for its time
-   */
-  take(
-    events: readonly SyncEvent[],
-    source: IntakeSource,
-    measure?: <Result>(work: () => Result) => Result,
-  ): Promise<IntakeResult>;
-  /** Why an event is not needed, even if it is valid; undefined if it is. */
-  whyNotWanted(event: SyncEvent): DropReason | undefined;
-  /**
-   * Begins to verify one event whose turn has not come yet. If the key of its author is unknown, the
-   * event is not judged until its turn.
-   *
-   * @param whyRefused called when the event is proven. Returns a reason to refuse the event
-   * @returns a function that adds the event, and resolves to the reason if it is refused
-   */
-  begin(
-    event: SyncEvent,
-    source: IntakeSource,
-    whyRefused: () => DropReason | undefined,
-  ): () => Promise<Refusal | undefined>;
-  /** Sets a rule for one kind of verified event, which returns a reason if this nara knows that it is false. */
-  refuseFalse<Kind extends EventKindName>(
-    behaviour: { readonly kind: Kind },
-    rule: (event: SyncEventOf<Kind>, source: IntakeSource) => DropReason | undefined,
-  ): void;
-  /** How an event has arrived; undefined if that is forgotten, or if it is an event of this nara. */
-  arrivalOf(id: string): IntakeSource | undefined;
-  /** Whether a recent event was received from another nara than its author. */
-  isSecondHand(id: string): boolean;
-}
+export type Intake = ReturnType<typeof createIntake>;
 
 /**
  * Number of events that are judged together. It is large enough for fast verification, and small
@@ -109,7 +74,7 @@ const maxSecondHand = 12_000;
 /** The page can show how each of this many latest events has arrived. */
 const maxArrivals = 6000;
 
-export function createIntake(deps: IntakeDeps): Intake {
+export function createIntake(deps: IntakeDeps) {
   const {
     gate,
     ledger,
@@ -135,7 +100,7 @@ export function createIntake(deps: IntakeDeps): Intake {
   const isAboutErased = (event: SyncEvent): boolean =>
     erasures !== undefined && namesIn(event).some((name) => erasures.has(name));
 
-  const whyNotWanted: Intake["whyNotWanted"] = (event) => {
+  const whyNotWanted = (event: SyncEvent): DropReason | undefined => {
     if (isAboutErased(event)) return "unknown_subject";
     if (ledger.trustOf(event.id)?.proof === "proven" && !mayReplaceReport(event))
       return "duplicate";
@@ -248,25 +213,51 @@ export function createIntake(deps: IntakeDeps): Intake {
   };
 
   return {
+    /** Why an event is not needed, even if it is valid; undefined if it is. */
     whyNotWanted,
-    refuseFalse: ({ kind }, rule) => void rules.set(kind, rule),
-    arrivalOf: (id) => arrivals.get(id),
-    isSecondHand: (id) => secondHand.has(id),
-    begin(event, source, whyRefused) {
+    /** Sets a rule for one kind of verified event, which returns a reason if this nara knows that it is false. */
+    refuseFalse<Kind extends EventKindName>(
+      { kind }: { readonly kind: Kind },
+      rule: (event: SyncEventOf<Kind>, source: IntakeSource) => DropReason | undefined,
+    ): void {
+      rules.set(kind, rule);
+    },
+    /** How an event has arrived; undefined if that is forgotten, or if it is an event of this nara. */
+    arrivalOf: (id: string) => arrivals.get(id),
+    /** Whether a recent event was received from another nara than its author. */
+    isSecondHand: (id: string) => secondHand.has(id),
+    /**
+     * Begins to verify one event whose turn has not come yet. If the key of its author is unknown, the
+     * event is not judged until its turn.
+     *
+     * @param whyRefused called when the event is proven. Returns a reason to refuse the event
+     * @returns a function that adds the event, and resolves to the reason if it is refused
+     */
+    begin(event: SyncEvent, source: IntakeSource, whyRefused: () => DropReason | undefined) {
       // An earlier event that still waits may contain the key. Checkpoints have no author.
       const lacksKey =
         event.kind !== "checkpoint" &&
         !bringsKey(event) &&
         keyring.keyOf(event.emitter) === undefined;
       const pending = lacksKey ? undefined : gate.judge([event], source);
-      return async () => {
+      return async (): Promise<Refusal | undefined> => {
         const [judged = { reason: "invalid" }] = await (pending ?? gate.judge([event], source));
         if ("reason" in judged) return judged;
         const reason = whyNotWanted(event) ?? whyRefused() ?? addToLedger(judged, source);
         return reason === undefined ? undefined : { reason };
       };
     },
-    async take(events, source, measure = (work) => work()) {
+    /**
+     * Processes a list of events. If there are more than `maxBatchEvents`, the rest is dropped. Never
+     * rejects.
+     *
+     * @param measure runs the work of adding each event, so that the sender can be charged for its time
+     */
+    async take(
+      events: readonly SyncEvent[],
+      source: IntakeSource,
+      measure = <Result>(work: () => Result): Result => work(),
+    ): Promise<IntakeResult> {
       const dropped = new Map<DropReason, number>();
       const senderKey = "from" in source ? keyring.keyOf(source.from) : undefined;
       let added = 0;

@@ -26,56 +26,7 @@ export interface IdOwner {
 
 export type PinVerdict = "pinned" | "known" | Extract<DropReason, "key_conflict" | "id_conflict">;
 
-export interface Keyring {
-  /** Public key that is pinned for a name, base64; undefined if unknown. */
-  keyOf(name: string): string | undefined;
-  keyOfId(id: string): string | undefined;
-  /** The naras to which the id may belong, the most certain one first. */
-  ownersOfId(id: string): readonly IdOwner[];
-  /**
-   * Remembers that the id may belong to this name, although nobody has proved it. A vote names its voter by id, so
-   * its signature shows which claim is true. Does nothing if the name has no key, or another id.
-   */
-  claimId(id: string, name: string): void;
-  /** When the key was pinned, in monotonic milliseconds; undefined if unknown. */
-  pinnedAtMs(name: string): number | undefined;
-  /** Id that is pinned for a name; "" if unknown. */
-  idOf(name: string): string;
-  nameOfId(id: string): string | undefined;
-  /**
-   * Pins a key whose signature has been verified. With an empty or too long id only the name is pinned,
-   * and the id can be added later. An id that belongs to another key is ignored. One that belongs to
-   * another name with the same key is refused: it is a newspaper that somebody has published again
-   * under that name. Ignored and refused claims are recorded as conflicts.
-   *
-   * @param nameIsSigned whether the signature covers the author's name. In newspapers it does not:
-   * anybody can publish the newspaper of another nara under a different name. A name or id that was
-   * pinned in this way is given to the next key that claims it, until its owner proves it, which
-   * takes two minutes at most
-   */
-  pin(name: string, id: string, publicKey: string, nameIsSigned?: boolean): PinVerdict;
-  /** Pins a key that the own server names, also if the name has another one. The name of this nara keeps its key. */
-  pinFromServer(owner: IdOwner): void;
-  /**
-   * Records that a signature with this key covers the name. From then on no other key can get the
-   * name. Returns false if the name has got another key, for example while the signature was verified.
-   */
-  confirm(name: string, publicKey: string): boolean;
-  /** Whether a signature covered the name. If not, the name is only known from newspapers. */
-  isProven(name: string): boolean;
-  /** Returns what `pin` would return, but changes and records nothing. */
-  judge(name: string, id: string, publicKey: string, nameIsSigned?: boolean): PinVerdict;
-  /** Calls the listener when a name gets a key. */
-  onKeyPinned(listener: (owner: IdOwner) => void): void;
-  /** Calls the listener when a name loses its key, also before it gets another one. */
-  onKeyForgotten(listener: (name: string) => void): void;
-  /** Calls the listener when somebody uses a known name or id with another key. */
-  onConflict(listener: (conflict: KeyConflict) => void): void;
-  conflictsOf(name: string): number;
-  forget(name: string): void;
-  names(): readonly string[];
-  readonly size: number;
-}
+export type Keyring = ReturnType<typeof createKeyring>;
 
 /** Number of pinned names. It is more than the number of lives, so a key is kept for as long as the life of a nara that has stayed. */
 export const maxPins = 5_000;
@@ -111,7 +62,7 @@ export function createKeyring(
   self: { readonly name: string; readonly id: string; readonly publicKey: string },
   nowMs: () => number,
   { tierOf = () => "new", erasures, log }: KeyringOptions = {},
-): Keyring {
+) {
   const nameOfId = new Map<string, string>();
   const conflictListeners = createListeners<KeyConflict>(log);
   const pinListeners = createListeners<IdOwner>(log);
@@ -201,15 +152,21 @@ export function createKeyring(
   };
 
   return {
-    keyOf: (name) => byName.get(name)?.publicKey,
-    keyOfId: (id) => ownerOf(id)?.publicKey,
-    ownersOfId(id) {
+    /** Public key that is pinned for a name, base64; undefined if unknown. */
+    keyOf: (name: string) => byName.get(name)?.publicKey,
+    keyOfId: (id: string) => ownerOf(id)?.publicKey,
+    /** The naras to which the id may belong, the most certain one first. */
+    ownersOfId(id: string): readonly IdOwner[] {
       const [name, pin] = [nameOfId.get(id), ownerOf(id)];
       const pinned = name && pin ? [{ name, publicKey: pin.publicKey }] : [];
       const claimed = (claims.get(id) ?? []).filter(hasKey);
       return [...pinned, ...claimed.filter(({ publicKey }) => publicKey !== pin?.publicKey)];
     },
-    claimId(id, name) {
+    /**
+     * Remembers that the id may belong to this name, although nobody has proved it. A vote names its voter by id, so
+     * its signature shows which claim is true. Does nothing if the name has no key, or another id.
+     */
+    claimId(id: string, name: string): void {
       const pin = byName.get(name);
       if (pin === undefined || pin.id !== "" || id === "" || id.length > maxIdLength) return;
       const { publicKey } = pin;
@@ -219,11 +176,25 @@ export function createKeyring(
       );
       claims.set(id, owners.slice(0, maxClaimsOfId));
     },
-    pinnedAtMs: (name) => byName.get(name)?.atMs,
-    idOf: (name) => byName.get(name)?.id ?? "",
-    nameOfId: (id) => nameOfId.get(id),
+    /** When the key was pinned, in monotonic milliseconds; undefined if unknown. */
+    pinnedAtMs: (name: string) => byName.get(name)?.atMs,
+    /** Id that is pinned for a name; "" if unknown. */
+    idOf: (name: string) => byName.get(name)?.id ?? "",
+    nameOfId: (id: string) => nameOfId.get(id),
+    /** Returns what `pin` would return, but changes and records nothing. */
     judge,
-    pin(name, claimedId, publicKey, nameIsSigned = true) {
+    /**
+     * Pins a key whose signature has been verified. With an empty or too long id only the name is pinned,
+     * and the id can be added later. An id that belongs to another key is ignored. One that belongs to
+     * another name with the same key is refused: it is a newspaper that somebody has published again
+     * under that name. Ignored and refused claims are recorded as conflicts.
+     *
+     * @param nameIsSigned whether the signature covers the author's name. In newspapers it does not:
+     * anybody can publish the newspaper of another nara under a different name. A name or id that was
+     * pinned in this way is given to the next key that claims it, until its owner proves it, which
+     * takes two minutes at most
+     */
+    pin(name: string, claimedId: string, publicKey: string, nameIsSigned = true): PinVerdict {
       const id = claimedId.length > maxIdLength ? "" : claimedId;
       const verdict = judge(name, id, publicKey, nameIsSigned);
       if (verdict !== "pinned" && verdict !== "known") {
@@ -243,16 +214,25 @@ export function createKeyring(
       nameOfId.set(id, name);
       return verdict;
     },
-    pinFromServer({ name, publicKey }) {
+    /** Pins a key that the own server names, also if the name has another one. The name of this nara keeps its key. */
+    pinFromServer({ name, publicKey }: IdOwner): void {
       if (name !== self.name && !erasures?.has(name, publicKey))
         giveKey(name, publicKey).isNameProven = true;
     },
+    /**
+     * Records that a signature with this key covers the name. From then on no other key can get the
+     * name. Returns false if the name has got another key, for example while the signature was verified.
+     */
     confirm,
+    /** Calls the listener when somebody uses a known name or id with another key. */
     onConflict: conflictListeners.add,
+    /** Calls the listener when a name gets a key. */
     onKeyPinned: pinListeners.add,
+    /** Calls the listener when a name loses its key, also before it gets another one. */
     onKeyForgotten: forgetListeners.add,
-    isProven: (name) => byName.get(name)?.isNameProven === true,
-    conflictsOf: (name) => byName.get(name)?.conflicts ?? 0,
+    /** Whether a signature covered the name. If not, the name is only known from newspapers. */
+    isProven: (name: string) => byName.get(name)?.isNameProven === true,
+    conflictsOf: (name: string) => byName.get(name)?.conflicts ?? 0,
     forget,
     names: () => Array.from(byName.entries(), ([name]) => name),
     get size() {

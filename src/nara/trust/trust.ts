@@ -46,17 +46,7 @@ const policies = {
   },
 } as const satisfies Record<string, GuidePolicy>;
 
-export interface Trust {
-  readonly tierOf: TierOf;
-  /** For sorting names: by tier, and then by their minutes online. */
-  mostTrustedFirst(one: string, other: string): number;
-  /** This nara has no guides, and is in its first ten minutes with neighbours. It has nothing better to go by. */
-  trustsEverybody(): boolean;
-  /** The relay names the guides when its tunnel opens, so read the policy at each use. */
-  policy(): GuidePolicy;
-  /** Replaces the list of the naras that the guides trust. */
-  setRecommended(naras: readonly Guide[]): void;
-}
+export type Trust = ReturnType<typeof createTrust>;
 
 export interface TrustDeps {
   /** The name of this nara. */
@@ -71,7 +61,7 @@ const minutesToStay = 10;
 const minutesToBeTrusted = 1440;
 const trustingMs = 600_000;
 
-export function createTrust({ me, clock, keyring, guides, onlineMinutesOf }: TrustDeps): Trust {
+export function createTrust({ me, clock, keyring, guides, onlineMinutesOf }: TrustDeps) {
   let keysOfRecommended: ReadonlyMap<string, string> = new Map();
   let trustsUntilMs = Infinity;
   keyring.onKeyPinned(() => {
@@ -94,15 +84,19 @@ export function createTrust({ me, clock, keyring, guides, onlineMinutesOf }: Tru
 
   return {
     tierOf,
-    mostTrustedFirst: (one, other) =>
-      trustTiers.indexOf(tierOf(other)) - trustTiers.indexOf(tierOf(one)) ||
-      onlineMinutesOf(other) - onlineMinutesOf(one),
+    /** For sorting names: by tier, and then by their minutes online. */
+    mostTrustedFirst: (left: string, right: string): number =>
+      trustTiers.indexOf(tierOf(right)) - trustTiers.indexOf(tierOf(left)) ||
+      onlineMinutesOf(right) - onlineMinutesOf(left),
+    /** This nara has no guides, and is in its first ten minutes with neighbours. It has nothing better to go by. */
     trustsEverybody: () => guides().length === 0 && clock.monotonicMs() < trustsUntilMs,
-    policy() {
+    /** The relay names the guides when its tunnel opens, so read the policy at each use. */
+    policy(): GuidePolicy {
       if (guides().length === 0) return policies.withoutGuides;
       return tierOf(me) === "guide" ? policies.guide : policies.guided;
     },
-    setRecommended(naras) {
+    /** Replaces the list of the naras that the guides trust. */
+    setRecommended(naras: readonly Guide[]): void {
       keysOfRecommended = new Map(naras.map(({ name, publicKey }) => [name, publicKey]));
     },
   };

@@ -3,9 +3,11 @@
  * limits (`limits.connection`): a size, a queue, a deadline and a heartbeat. What waits in either direction
  * counts as memory of the source. Over a limit, the connection is closed with the reason.
  */
+
 import type { ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { WebSocket } from "ws";
+import { createListeners } from "../../nara/base/listeners.ts";
 import { limits } from "../base/limits.ts";
 import { closingMs, overLimit, type Source } from "./sources.ts";
 
@@ -120,7 +122,7 @@ function openConnection(socket: Socket, source: Source, wire: Wire) {
   const { queueBytes, heartbeatMs } = limits.connection;
   const hold = source.hold();
   const waiting = { unsent: 0, unfinished: 0, kept: 0 };
-  const listeners: ((reason: string) => void)[] = [];
+  let closeListeners = createListeners<string>();
   let state: "open" | "closing" | "closed" = "open";
   let hasProgressed = true;
   let deadline: NodeJS.Timeout | undefined;
@@ -145,7 +147,10 @@ function openConnection(socket: Socket, source: Source, wire: Wire) {
     state = next;
     clearInterval(heartbeat);
     clearTimeout(deadline);
-    for (const listener of listeners.splice(0)) listener(reason);
+    // This runs for both "closing" and "closed", but each listener is called only once.
+    const pending = closeListeners;
+    closeListeners = createListeners();
+    pending.notify(reason);
   };
   const close = (code: number, reason: string): void => {
     if (state !== "open") return;
@@ -159,7 +164,7 @@ function openConnection(socket: Socket, source: Source, wire: Wire) {
   const connection: Connection = {
     source,
     onMessage: () => {},
-    onClose: (listener) => void listeners.push(listener),
+    onClose: (listener) => void closeListeners.add(listener),
     isOpen: () => state === "open",
     send(data) {
       if (state !== "open") return;

@@ -69,7 +69,7 @@ export interface StartSettings extends Omit<Settings, "memory" | "plazaUrl">, Na
   readonly memory: MemoryProfile;
   /** The village of a website in which the nara is; "" while it is on its plaza. */
   readonly village: string;
-  /** See `ServerConnectionParts`. */
+  /** See `ServerConnectionOptions`. */
   readonly invitedBy?: string | undefined;
 }
 

@@ -18,25 +18,13 @@ const addressed = {
 async function findBob(saysHeyThere: boolean) {
   const gossip = builtInService({
     name: "gossip",
-    setup(nara) {
-      const discovery = createDiscovery({
-        nara,
-        neighbours: { neighbours: () => [], neighbour: () => undefined },
-        mode: () => "gossip",
-        onModeChange: () => () => {},
-        exchangeZine: async () => accept(undefined),
-      });
-      return {
-        start() {
-          discovery.start();
-        },
-      };
-    },
+    setup: (nara) => createDiscovery(nara, async () => accept(undefined)),
   });
   const hints = async () => [
     { name: "bob", publicKey: mock.peer("bob").publicKey, meshIp: mockAddressOf("bob") },
   ];
   const mock = createMockRuntime({
+    settings: { transport: "gossip" },
     services: [gossip],
     crypto: createNobleCrypto(),
     transport: { ...addressed, hints },

@@ -6,28 +6,13 @@
  */
 
 import type { Outcome } from "../../base/outcome.ts";
-import type { Cancel, MeshHint } from "../../base/ports.ts";
+import type { MeshHint } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
 import { seen } from "../../events/presence.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
-import type { TransportMode } from "../../mesh/transport-mode.ts";
-import { canCall, isOnline, type Neighbours } from "../../neighbours/neighbour.ts";
+import { canCall, isOnline } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-
-export interface DiscoveryParts {
-  readonly nara: ServiceContext;
-  readonly neighbours: Neighbours;
-  mode(): TransportMode;
-  onModeChange(listener: () => void): Cancel;
-  /** Exchanges zines with a nara, which becomes a neighbour by that. */
-  exchangeZine(name: string): Promise<Outcome<void, AskRefusal>>;
-}
-
-export interface Discovery {
-  start(): void;
-  stop(): void;
-}
 
 /**
  * Time of the first search. By then, this nara has emitted its hey_there, which its zine contains
@@ -48,14 +33,17 @@ const unauthorisedStatus = 401;
 /** A nara without events for this time needs somebody who has seen it (docs/reference/protocol/presence-and-life.md §5, Seen event). */
 const quietAfterNs = 300_000_000_000n;
 
-export function createDiscovery(parts: DiscoveryParts): Discovery {
-  const { nara, neighbours } = parts;
-  const { mesh, keyring, me } = nara;
+/** @param exchangeZine exchanges zines with a nara, which becomes a neighbour by that */
+export function createDiscovery(
+  nara: ServiceContext,
+  exchangeZine: (name: string) => Promise<Outcome<void, AskRefusal>>,
+) {
+  const { mesh, keyring, me, neighbourStore, settings } = nara;
   /** The last search was skipped, because the mode or the missing address did not allow it. */
   let isDue = false;
 
   const isOnlineNeighbour = (name: string): boolean => {
-    const known = neighbours.neighbour(name);
+    const known = neighbourStore.get(name);
     return known !== undefined && isOnline(known) && canCall(nara, name);
   };
 
@@ -70,16 +58,17 @@ export function createDiscovery(parts: DiscoveryParts): Discovery {
       if (!(await mesh.resolveKey(name, stranger))) return;
     } else if (key === stranger.publicKey) mesh.peers.addHint(name, meshIp);
     else return;
-    const wasOnline = neighbours.neighbour(name)?.life.online === "ONLINE";
-    const exchanged = await parts.exchangeZine(name);
+    const wasOnline = neighbourStore.get(name)?.life.online === "ONLINE";
+    const exchanged = await exchangeZine(name);
     if (exchanged.ok && !wasOnline && isQuiet(name))
       nara.emit(seen, { observer: me.name, subject: name, via: "mesh" });
     if (exchanged.ok || exchanged.refusal.status !== unauthorisedStatus) return;
-    nara.after(askAgainMs, () => void parts.exchangeZine(name));
+    nara.after(askAgainMs, () => void exchangeZine(name));
   };
 
   const search = async (): Promise<void> => {
-    isDue = parts.mode() !== "gossip" || mesh.address() === "";
+    isDue =
+      settings.manners.readOnly || settings.transport.mode() !== "gossip" || mesh.address() === "";
     if (isDue) return;
     const hints = [...(await mesh.hints()), ...shuffled(addressesInHeyTheres(nara), nara.random)];
     const strangers = new Map<string, MeshHint>();
@@ -95,7 +84,7 @@ export function createDiscovery(parts: DiscoveryParts): Discovery {
   const searchIfDue = (): void => {
     if (isDue) void search();
   };
-  const stopListening = [mesh.onChange(searchIfDue), parts.onModeChange(searchIfDue)];
+  const stopListening = [mesh.onChange(searchIfDue), settings.transport.onChange(searchIfDue)];
 
   return {
     start() {

@@ -114,13 +114,7 @@ export const gossipService = builtInService({
     const zineContents = (receiver: string, all = contentsAt(nara.clock.nowNs())) =>
       needsOnlyDeeds(receiver) ? all.filter(isOwnOrDeed) : all;
 
-    const discovery = createDiscovery({
-      neighbours: presence,
-      mode,
-      onModeChange: settings.transport.onChange,
-      nara,
-      exchangeZine: (name) => exchangeZine(name, zineContents(name)),
-    });
+    const discovery = createDiscovery(nara, (name) => exchangeZine(name, zineContents(name)));
 
     /** Sends a zine to some neighbours. Resolves when all of them have answered or failed. */
     const sendZines = async (): Promise<void> => {

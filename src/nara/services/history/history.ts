@@ -22,6 +22,7 @@ import { mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
 import { canCall, isOnline } from "../../neighbours/neighbour.ts";
 import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { zineSpanNs } from "../../sync/zine.ts";
+import { countUnprovedCheckpoints } from "../../trust/checkpoint-proof.ts";
 import { type Presence, presenceService } from "../presence/presence.ts";
 import { createGuideClient } from "./guides.ts";
 import { createPlazaExchange } from "./plaza-exchange.ts";
@@ -76,7 +77,6 @@ const askedOnPlaza = { short: 2, long: 5, ownClout: 12 };
 const plazaTimeoutsMs = { first: minuteMs, others: 3000 };
 /** Unknown naras whose hey_theres are requested at once. */
 const maxStrangers = 50;
-const unknownIdReasons = ["unknown_subject", "unknown_voter", "untrusted_voters"] as const;
 
 export const historyService = builtInService({
   name: "history",
@@ -152,7 +152,8 @@ export const historyService = builtInService({
       let knowsAllIds = true;
       await fetch(policy().checkpoints, {
         onTaken(taken, peer) {
-          if (unknownIdReasons.some((reason) => taken.dropped.has(reason))) knowsAllIds = false;
+          if (countUnprovedCheckpoints((reason) => taken.dropped.get(reason)) > 0)
+            knowsAllIds = false;
           count(taken, peer);
         },
       });

@@ -32,7 +32,7 @@ export function bootSizesOf(mode: MemoryMode, capacity: number): BootSizes {
   return { ...sizes, wanted: Math.min(sizes.wanted, Math.max(sizes.size, capacity)) };
 }
 
-export const kindsFetchedAfterSleep = Object.values(eventKinds)
+const kindsFetchedAfterSleep = Object.values(eventKinds)
   .filter(({ isFetchedAfterSleep }) => isFetchedAfterSleep)
   .map(({ kind }) => kind);
 
