@@ -90,7 +90,7 @@ export type AddRefusal = "duplicate" | "ledger_full" | "outdated";
 type AddOutcome = Outcome<AddedEvent, AddRefusal>;
 
 /** Limits a search without looking at every event. */
-interface NewestFilter {
+export interface NewestFilter {
   /** Only events of this time or earlier. Unix nanoseconds. */
   readonly upToNs?: bigint | undefined;
   /**

@@ -89,7 +89,7 @@ export function cloutLadder(
 }
 
 /** One or several events with the same text that changed the clout of a nara. */
-interface CloutChange {
+export interface CloutChange {
   /** The id of the latest event. */
   readonly id: string;
   readonly text: string;

@@ -45,7 +45,7 @@ const unknownLoad = 0;
 const quietChattiness = 0;
 
 /** What other services contribute to the Status. */
-interface StatusSources {
+export interface StatusSources {
   /** The coordinates on the map of round trips; undefined if there are none. */
   place(): Coordinate | undefined;
   /** How much this nara keeps for others, and how many others keep its note. */
