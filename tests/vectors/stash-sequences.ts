@@ -103,7 +103,7 @@ export async function checkStashSequence(
     else if (isData(part)) expect(givenBack).toContain(part);
     else if (part === "no confidant had our stash")
       for (const outcome of outcomes)
-        expect(outcome).toMatchObject({ ok: false, isDeclined: true });
+        expect(outcome).toMatchObject({ refusal: expect.stringMatching(/has no stash for us$/) });
     else if (!internalErrors.test(part)) expect(await ourWords(part, outcomes)).toBe(part);
   }
 }

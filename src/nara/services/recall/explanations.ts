@@ -17,7 +17,7 @@ import { reportedUptime, reportsAbout } from "../../life/reports.ts";
 import type { ReaderDeps } from "../../runtime/service.ts";
 import { entryOf } from "./event-entries.ts";
 
-type Memory = ReaderDeps<
+type ExplanationDeps = ReaderDeps<
   "arrivalOf" | "clock" | "ignoredTeases" | "ledger" | "lives" | "projections" | "texts"
 >;
 
@@ -62,7 +62,7 @@ export type ReasonView = BeliefView["reasons"][number];
  *
  * @param agoMs 0 for the present. Otherwise what the events until so long ago say, as far as it remembers them
  */
-export const explainBeliefs = (name: string, agoMs: number, nara: Memory) =>
+export const explainBeliefs = (name: string, agoMs: number, nara: ExplanationDeps) =>
   explain(name, agoMs, nara).map(({ reasons, ...belief }) => ({
     ...belief,
     reasons: reasons
@@ -76,7 +76,7 @@ export type EventView = NonNullable<ReturnType<typeof explainEvent>>;
 export type ShownArrival = NonNullable<EventView["arrival"]>;
 
 /** One event, and everything that the nara knows about it. Undefined if it does not remember the event. */
-export function explainEvent(id: string, nara: Memory) {
+export function explainEvent(id: string, nara: ExplanationDeps) {
   const event = nara.ledger.get(id) ?? nara.ignoredTeases.get(id);
   if (event === undefined) return undefined;
   return {
@@ -99,7 +99,7 @@ export function explainEvent(id: string, nara: Memory) {
   };
 }
 
-function explain(name: string, agoMs: number, nara: Memory): readonly Explained[] {
+function explain(name: string, agoMs: number, nara: ExplanationDeps): readonly Explained[] {
   const atMs = msOf(nara.clock.nowNs()) - agoMs;
   const input = agoMs === 0 ? nara.lives.inputOf(name) : earlierInput(name, atMs, nara.lives);
   return [...explainLife(name, input, nara), explainClout(name, atMs, nara)];
@@ -127,7 +127,11 @@ function earlierInput(name: string, nowMs: number, lives: Lives): LifeInput {
 }
 
 /** Begins with the latest summary, and lists each later event that has changed the figure. */
-function explainLife(name: string, input: LifeInput, { ledger }: Memory): readonly Explained[] {
+function explainLife(
+  name: string,
+  input: LifeInput,
+  { ledger }: ExplanationDeps,
+): readonly Explained[] {
   const witnessAt = input.evidence.findLastIndex((item) => "summary" in item);
   const witness = input.evidence[witnessAt];
   const { kind: source, summary } =
@@ -168,7 +172,11 @@ function explainLife(name: string, input: LifeInput, { ledger }: Memory): readon
   });
 }
 
-function explainClout(name: string, atMs: number, { ledger, projections }: Memory): Explained {
+function explainClout(
+  name: string,
+  atMs: number,
+  { ledger, projections }: ExplanationDeps,
+): Explained {
   const reasons = newestFirst(ledger.about(name))
     .filter(({ tsNs }) => tsNs <= nsOfMs(atMs + 1))
     .flatMap((event) => {
