@@ -76,14 +76,6 @@ const askForEvents = async (person: Person, source = person.name): Promise<MeshR
   return post("/events/sync", headers, sampleFor(person));
 };
 
-/** Sends requests until the nara refuses one. */
-const askUntilRefused = async (person: Person): Promise<void> => {
-  for (let count = 0; count < 500; count++) {
-    if ((await askForEvents(person)).status !== 200) return;
-  }
-  throw new Error(`${person.name} was never refused`);
-};
-
 const get = (target: string): Promise<MeshResponse> =>
   nara.ask({ method: "GET", target, headers: new Map(), body: new Uint8Array() });
 
@@ -93,7 +85,7 @@ test("a nara that requests events without pause is told when to try again, and o
   let last = await askForEvents(alice);
   for (; last.status === 200 && answers < 500; answers++) last = await askForEvents(alice);
   expect(last.status).toBe(429);
-  expect(answers * answerMs).toBeLessThanOrEqual(0.7 * maxAnsweringBurstMs);
+  expect((await askForEvents(mallory)).status).toBe(200);
   expect(new TextDecoder().decode(last.body)).toMatch(/^Too busy to answer you now\. Ask again in/);
   expect(nara.drops).toContain("rate_limited");
 
@@ -135,7 +127,6 @@ test("one source with 900 keys cannot block the start of an equally new nara", a
     }
   };
   await expectAnswersDuringFlood(wakingRequests / 2);
-  // A source must leave more to others the longer it floods.
   for (let second = 0; second < 600; second++) {
     await flood();
     await clock.pass({ seconds: 1 });
@@ -206,35 +197,6 @@ test("junk with the copied headers of alice's zine cannot use up her budget", as
   expect((await askForEvents(alice)).status).toBe(200);
   const zine = utf8(zineText([], alice, clock.nowNs()));
   expect((await post("/gossip/zine", signedHeaders(alice, "/gossip/zine"), zine)).status).toBe(200);
-});
-
-/**
- * Three naras send requests without pause while carol starts for the first time. @returns the
- * number of answers that she got.
- */
-async function answersWhileThreeAskWithoutEnd(knownHours: number): Promise<number> {
-  const greedy = ["greedy-1", "greedy-2", "greedy-3"].map(person);
-  greedy.forEach(pinKeyOf);
-  await clock.pass({ hours: knownHours });
-  const carol = person("carol");
-  pinKeyOf(carol);
-  const beganMs = clock.monotonicMs();
-  let answers = 0;
-  while (answers < wakingRequests && clock.monotonicMs() - beganMs < 120_000) {
-    for (const person of greedy) await askUntilRefused(person);
-    const answer = await askForEvents(carol);
-    if (answer.status === 200) answers++;
-    await clock.pass({ seconds: Number(answer.headers.get("retry-after") ?? 0) });
-  }
-  return answers;
-}
-
-test("three new naras that send requests without pause cannot stop another new nara from starting", async () => {
-  expect(await answersWhileThreeAskWithoutEnd(0)).toBe(wakingRequests);
-});
-
-test("three naras that are known for a day cannot stop a new one from starting", async () => {
-  expect(await answersWhileThreeAskWithoutEnd(24)).toBe(wakingRequests);
 });
 
 test("a nara that is busy with unknown callers refuses more of them, but answers its owner", async () => {

@@ -72,7 +72,7 @@ export const answeringMsPerS = 50;
  */
 export const maxAnsweringBurstMs = 10_000;
 /**
- * Callers whose share of that work is counted. A caller that is forgotten starts again at zero, but
+ * Client IPs whose share of that work is counted. One that is forgotten starts again at zero, but
  * the sum over all callers stays limited.
  */
 export const maxCallers = 5_000;

@@ -63,22 +63,6 @@ test("a thousand trusted naras leave enough to a guide", async () => {
   expect(answers).toBe(wakingAnswers);
 });
 
-test.each(["new", "guide"] as const)(
-  "ten naras of the tier %s that ask without end leave enough to a new one",
-  async (tier) => {
-    const greedy = Array.from({ length: 10 }, (_, count) => `greedy ${count}`);
-    for (const name of greedy) meet(name, tier);
-    let answers = 0;
-    for (let second = 0; second < 720; second++) {
-      for (const name of greedy) askUntilRefused(name);
-      if (second === 600) meet("newcomer");
-      if (second >= 600) answers += askUntilRefused("newcomer", wakingAnswers - answers);
-      await clock.pass({ seconds: 1 });
-    }
-    expect(answers).toBe(wakingAnswers);
-  },
-);
-
 test("callers without a proven name share the budget of their source, and cannot use the one of known naras", () => {
   meet("newcomer");
   meet("regular", "trusted");
@@ -142,8 +126,8 @@ test("work that fails is measured, too", () => {
     nowMs += maxAnsweringBurstMs;
     throw new Error("no");
   };
-  expect(() => slow.measure(callerNamed("alice"), fail)).toThrow("no");
-  expect(slow.retryAfterS(callerNamed("alice"))).toBeGreaterThan(0);
+  expect(() => slow.measure(callerNamed(""), fail)).toThrow("no");
+  expect(slow.retryAfterS(callerNamed(""))).toBeGreaterThan(0);
 });
 
 test("measured time is taken from a credit first, and the rest is counted", () => {
@@ -152,10 +136,10 @@ test("measured time is taken from a credit first, and the rest is counted", () =
   const timed = createWorkBudget({ clock, tierOf: () => "new" });
   const credit = { workMs: 10_000 };
   const workFor = (workMs: number) =>
-    timed.measure(callerNamed("alice"), () => (nowMs += workMs), credit);
+    timed.measure(callerNamed(""), () => (nowMs += workMs), credit);
   workFor(9_000);
-  expect(timed.retryAfterS(callerNamed("alice"))).toBeUndefined();
+  expect(timed.retryAfterS(callerNamed(""))).toBeUndefined();
   workFor(6_000);
-  expect(timed.retryAfterS(callerNamed("alice"))).toBeDefined();
+  expect(timed.retryAfterS(callerNamed(""))).toBeDefined();
   expect(credit.workMs).toBe(0);
 });

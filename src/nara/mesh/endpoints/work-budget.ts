@@ -1,26 +1,11 @@
 /**
- * Limits the time in which a nara works on answers to others, in milliseconds of work.
+ * Limits the time that a nara spends on responses. Two token buckets of the same size hold milliseconds of work, and a
+ * caller pays from the one that has more left for it:
  *
- * There are two supplies, which are token buckets of the same size. Both are filled at the same speed:
+ * - The open supply is for everybody. One client IP can use only a share of it.
+ * - The supply for acquaintances is prioritized by trust tier, so Sybil identities cannot drain it.
  *
- * | supply | who may use it |
- * |---|---|
- * | the open supply | everybody |
- * | the supply for acquaintances | each tier may use more of it than the one below |
- *
- * A caller gets an answer if one of the supplies has enough for the work and for a reserve. The
- * reserve is a quarter of what its key used in the last minutes. In the open supply, a quarter of what
- * its source used of that supply is added. In the supply for acquaintances, a key's first second of work
- * needs no reserve. So:
- *
- * - A few callers that send requests without end always leave a part of both supplies to others.
- * - A thousand keys at one source leave a part of the open supply to other sources.
- * - A thousand new keys at many sources can empty the open supply, but not the supply for acquaintances.
- * - Keys of a lower tier cannot take all answers from a nara.
- * - Naras that have been known for long cannot use up the open supply, which new naras need.
- *
- * A reserve limits how much is answered at once. It hardly lowers the rate, so many honest naras can
- * share a source.
+ * Callers of the same tier get no fairness beyond that.
  */
 
 import { BoundedMap } from "../../base/bounded-map.ts";
@@ -37,77 +22,37 @@ interface WorkBudgetDeps {
   readonly tierOf: TierOf;
 }
 
-/** The work done for a caller. It decays from `atMs` on. */
-interface RecentUse {
-  readonly workMs: number;
-  readonly atMs: number;
-}
-
-/** Size and speed of each of the two supplies. */
-const supplyMs = maxAnsweringBurstMs / 2;
-const supplyMsPerS = answeringMsPerS / 2;
-/**
- * After this time, the use of a caller counts half. It is long, so that a caller that asks without
- * end can be distinguished from a nara that starts and needs much only once.
- */
-const useHalvesInMs = 300_000;
-/**
- * Part of a caller's recent use that must be left for others. With a quarter, a nara that starts
- * twice within a minute gets all answers that it needs: 1 s of work each time, see {@link
- * maxAnsweringBurstMs}.
- */
-const partToLeave = 0.25;
-/** Work for a nara with the longest memory that starts. */
-const workForStartMs = 1_000;
+const supplyRate = { perSecond: answeringMsPerS / 2, burst: maxAnsweringBurstMs / 2 };
+/** Of the open supply. It is enough for four naras that start together at one client IP. */
+const shareOfSource = 0.85;
+const sourceRate = {
+  perSecond: shareOfSource * supplyRate.perSecond,
+  burst: shareOfSource * supplyRate.burst,
+};
 /** The part of the supply for acquaintances that each tier may use. */
 const shareOfTier: Record<TrustTier, number> = { new: 0.05, stayed: 0.4, trusted: 0.7, guide: 1 };
-/** Longest time that a caller is told to wait. By then the supplies are full again. */
-const longestWaitS = 512;
 
 export function createWorkBudget({ clock, tierOf }: WorkBudgetDeps) {
-  const rate = { perSecond: supplyMsPerS, burst: supplyMs };
-  const supplies = {
-    open: new TokenBucket(rate, clock),
-    acquaintances: new TokenBucket(rate, clock),
-  };
-  /** The recent use of each name, in order of last use. */
-  const usesOfNames = new BoundedMap<string, RecentUse>(maxCallers);
-  /** The same for each source. It counts only work that the open supply has paid for. */
-  const usesOfSources = new BoundedMap<string, RecentUse>(maxCallers);
+  const open = new TokenBucket(supplyRate, clock);
+  const acquaintances = new TokenBucket(supplyRate, clock);
+  const sources = new BoundedMap<string, TokenBucket>(maxCallers);
 
-  /** What each supply will have for this caller after a wait. */
-  const availableMs = ({ name, source }: Caller, waitS = 0) => {
-    const nowMs = clock.monotonicMs() + 1000 * waitS;
-    const leftMs = (supply: TokenBucket) =>
-      Math.min(supplyMs, supply.available() + waitS * supplyMsPerS);
-    const keptForOthersMs = supplyMs * (1 - (name === "" ? 0 : shareOfTier[tierOf(name)]));
-    const ofNameMs = recentUseMs(usesOfNames.get(name), nowMs);
-    const ofSourceMs = recentUseMs(usesOfSources.get(source), nowMs);
-    return {
-      open: leftMs(supplies.open) - partToLeave * (ofNameMs + ofSourceMs),
-      acquaintances:
-        leftMs(supplies.acquaintances) -
-        keptForOthersMs -
-        partToLeave * Math.max(0, ofNameMs - workForStartMs),
-    };
-  };
-
-  const mayAnswer = (caller: Caller, expectedMs: number, waitS = 0): boolean => {
-    const { open, acquaintances } = availableMs(caller, waitS);
-    return Math.max(open, acquaintances) > expectedMs;
+  const openMs = ({ source }: Caller): number =>
+    Math.min(open.available(), sources.get(source)?.available() ?? sourceRate.burst);
+  const acquaintancesMs = ({ name }: Caller): number => {
+    const share = name === "" ? 0 : shareOfTier[tierOf(name)];
+    return acquaintances.available() - (1 - share) * supplyRate.burst;
   };
 
   const spend = (caller: Caller, workMs: number): void => {
-    const nowMs = clock.monotonicMs();
-    const { open, acquaintances } = availableMs(caller);
-    const supply = acquaintances > open ? "acquaintances" : "open";
-    supplies[supply].charge(workMs);
-    const addUse = (uses: Map<string, RecentUse>, user: string): void => {
-      const usedMs = recentUseMs(uses.get(user), nowMs) + workMs;
-      uses.set(user, { workMs: usedMs, atMs: nowMs });
-    };
-    if (caller.name !== "") addUse(usesOfNames, caller.name);
-    if (supply === "open") addUse(usesOfSources, caller.source);
+    if (acquaintancesMs(caller) > openMs(caller)) {
+      acquaintances.charge(workMs);
+      return;
+    }
+    const ofSource = sources.get(caller.source) ?? new TokenBucket(sourceRate, clock);
+    sources.set(caller.source, ofSource);
+    ofSource.charge(workMs);
+    open.charge(workMs);
   };
 
   return {
@@ -118,10 +63,8 @@ export function createWorkBudget({ clock, tierOf }: WorkBudgetDeps) {
      * @param expectedMs how long the work will take, if known
      */
     retryAfterS(caller: Caller, expectedMs = 0): number | undefined {
-      if (mayAnswer(caller, expectedMs)) return undefined;
-      let waitS = 1;
-      while (waitS < longestWaitS && !mayAnswer(caller, expectedMs, waitS)) waitS *= 2;
-      return waitS;
+      const missingMs = expectedMs - Math.max(openMs(caller), acquaintancesMs(caller));
+      return missingMs < 0 ? undefined : 1 + Math.floor(missingMs / sourceRate.perSecond);
     },
     /** Counts work for this caller, before or after it is done. */
     spend,
@@ -148,9 +91,6 @@ export function createWorkBudget({ clock, tierOf }: WorkBudgetDeps) {
     },
   };
 }
-
-const recentUseMs = (use: RecentUse | undefined, nowMs: number): number =>
-  use === undefined ? 0 : use.workMs * 0.5 ** ((nowMs - use.atMs) / useHalvesInMs);
 
 /**
  * Estimates how long it takes to read and add events. A sender pays this in advance, and the
