@@ -3,7 +3,7 @@
  * tunnels.
  */
 import { once } from "node:events";
-import { request } from "node:http";
+import { type IncomingMessage, request } from "node:http";
 import { WebSocket } from "ws";
 import { createSystemClock } from "../src/adapters/clock.ts";
 import { createNobleCrypto } from "../src/adapters/crypto/noble-crypto.ts";
@@ -33,8 +33,6 @@ const maxAddedP50Ms = 0.5;
 const maxAddedP99Ms = 3;
 const minThroughputShare = 0.65;
 const maxTunnelKb = 25;
-/** The relay buffers an answer whole, but only once. */
-const maxBufferedMb = 5;
 /** Requests are spread over these naras. */
 const naraCount = 20;
 
@@ -60,7 +58,7 @@ export async function reportRelay(isSmall: boolean): Promise<void> {
     await reportDelay(addresses[0] ?? "", direct, steadyRequests);
     await reportThroughput(addresses, socket, fastRequests);
     for (const nara of naras) nara.stop();
-    await reportLargeAnswer(relay);
+    await reportUnreadResponses(relay);
     await reportIdleTunnels(relay, idleTunnels);
   } finally {
     await Promise.all([relay.stop(), direct.stop(), socket.stop()]);
@@ -155,44 +153,39 @@ async function reportThroughput(
   });
 }
 
-/** A caller reads an answer of 4 MB slowly. Measures how much of it the relay buffers. */
-async function reportLargeAnswer(relay: ChildProcess): Promise<void> {
-  const answer = new Uint8Array(4 * 1024 * 1024);
+/**
+ * The relay buffers responses whole, so its bound is the memory of a client IP. One of them requests twice as much, and
+ * reads nothing.
+ */
+async function reportUnreadResponses(relay: ChildProcess): Promise<void> {
+  const mb = 1024 * 1024;
+  const body = new Uint8Array(4 * mb);
+  const budgetMb = limits.source.memoryBytes / mb;
+  const count = (2 * limits.source.memoryBytes) / body.length;
   const nara = await openTunnel(relay, "bob", async () => ({
     status: 200,
     headers: new Map(),
-    body: answer,
+    body,
   }));
   const before = await relay.usedBytes();
-  let peakBytes = 0;
-  let receivedBytes = 0;
-  await new Promise<void>((resolve, reject) => {
-    const outgoing = request(`http://${nara.address()}/events/sync`, (incoming) => {
-      incoming.on("data", (chunk: Buffer) => {
-        receivedBytes += chunk.length;
-        incoming.pause();
-        void relay.usedBytes().then((bytes) => {
-          peakBytes = Math.max(peakBytes, bytes - before);
-          incoming.resume();
-        }, reject);
-      });
-      incoming.once("end", resolve);
-    });
-    outgoing.once("error", reject);
-    outgoing.end();
-  });
+  const unread: IncomingMessage[] = [];
+  while (unread.length < count) {
+    const options = { agent: false, localAddress: "127.0.0.66" };
+    const [response] = await once(
+      request(`http://${nara.address()}/events/sync`, options).end(),
+      "response",
+    );
+    unread.push(response);
+  }
+  const figure = ((await relay.usedBytes()) - before) / mb;
+  for (const response of unread) response.destroy();
   nara.stop();
-  if (receivedBytes !== answer.length)
-    throw new Error(`only ${receivedBytes} of ${answer.length} bytes arrived`);
-  const figure = peakBytes / 1024 / 1024;
   printMeasurement({
-    name: "buffered in the relay of a 4 MB answer that is read slowly",
+    name: `buffered for one client IP that reads none of ${count} responses of 4 MB`,
     figure,
     unit: "MB",
-    baseline: 4,
-    ratio: figure / 4,
-    budget: `≤ ${maxBufferedMb} MB`,
-    isWithinBudget: figure <= maxBufferedMb,
+    budget: `≤ ${budgetMb} MB`,
+    isWithinBudget: figure <= budgetMb,
   });
 }
 

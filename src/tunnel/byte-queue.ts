@@ -6,7 +6,7 @@
 export interface ByteQueue {
   /** How many bytes are in the queue. */
   length(): number;
-  /** Adds bytes. The caller must not change them afterwards: large pieces are not copied. */
+  /** Adds bytes. The caller must not change them afterwards: they may not be copied. */
   push(piece: Uint8Array): void;
   /** The byte at this index, without removing it. Undefined after the end. */
   at(index: number): number | undefined;
@@ -63,7 +63,8 @@ export function createByteQueue(): ByteQueue {
     length: () => length,
     push: (piece) => {
       if (piece.length === 0) return;
-      if (mayKeepWithoutCopy(piece)) {
+      // Most bodies arrive in one piece, so the first one is worth an object of its own.
+      if ((length === 0 || piece.length >= minUncopiedBytes) && fillsItsBuffer(piece)) {
         trimLast();
         // Not a `Buffer`, because its `slice` does not copy.
         const bytes = new Uint8Array(piece.buffer, piece.byteOffset, piece.length);
@@ -111,6 +112,5 @@ export function createByteQueue(): ByteQueue {
   };
 }
 
-/** Whether a piece is large, and uses at least half of the buffer that it keeps in memory. */
-const mayKeepWithoutCopy = (piece: Uint8Array): boolean =>
-  piece.length >= minUncopiedBytes && piece.length * 2 >= piece.buffer.byteLength;
+/** Whether a piece uses at least half of the buffer that it keeps in memory. */
+const fillsItsBuffer = (piece: Uint8Array): boolean => piece.length * 2 >= piece.buffer.byteLength;

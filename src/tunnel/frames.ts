@@ -97,13 +97,15 @@ export function validateHead(head: RequestHead | ResponseHead): string | undefin
   }
   if (head.fields.length > maxFields) return "too many headers";
   const seen = new Set<string>();
+  let bytes = formatStartLines(head).length;
   for (const [name, value] of head.fields) {
     if (!fieldNameForm.test(name)) return "not a header name";
     if (!fieldValueForm.test(value)) return "not a header value";
     if (seen.has(name)) return "the same header twice";
     seen.add(name);
+    bytes += name.length + value.length + 2;
   }
-  return formatHead(head).length > maxHeadBytes ? "a head that is too large" : undefined;
+  return bytes > maxHeadBytes ? "a head that is too large" : undefined;
 }
 
 /** A head must have passed {@link validateHead}. */
@@ -173,9 +175,11 @@ function decodeMessage(
   return error === undefined ? accept(frame) : refuse(error);
 }
 
+const formatStartLines = (head: RequestHead | ResponseHead): string =>
+  "status" in head ? String(head.status) : `${head.method}\n${head.authority}\n${head.target}`;
+
 function formatHead(head: RequestHead | ResponseHead): string {
-  let text =
-    "status" in head ? String(head.status) : `${head.method}\n${head.authority}\n${head.target}`;
+  let text = formatStartLines(head);
   for (const [name, value] of head.fields) text += `\n${name}\n${value}`;
   return text;
 }
@@ -191,7 +195,7 @@ const parseResponseHead = (lines: readonly string[]): ResponseHead => ({
 });
 
 /** @param list alternating names and values, from index `start` on */
-function pairFields(list: readonly string[], start = 0): HeadFields {
+function pairFields(list: readonly string[], start: number): HeadFields {
   const fields: [string, string][] = [];
   for (let at = start; at < list.length; at += 2) fields.push([list[at] ?? "", list[at + 1] ?? ""]);
   return fields;

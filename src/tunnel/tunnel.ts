@@ -47,11 +47,13 @@ export interface CallResponse {
 }
 export type CallResult = Outcome<CallResponse, CancelReason>;
 
-/** Tells a callee that its caller has left. An `AbortSignal` costs too much time for each request. */
+/** Lets a caller cancel its call. An `AbortSignal` costs too much time for each request. */
 export interface CancelToken {
   isCancelled: boolean;
   /** Set by the callee. */
   onCancel?: () => void;
+  /** Set by the caller. Gets the size of the incomplete response so far, and returns false to cancel. */
+  onProgress?: (bytes: number) => boolean;
 }
 
 export function signalCancel(token: CancelToken): void {
@@ -92,7 +94,7 @@ export interface TunnelDeps {
     close(reason: string): void;
   };
   /** Handles the requests of the other end. */
-  readonly serve: Call;
+  serve(...call: Required<Parameters<Call>>): Promise<CallResult>;
   /**
    * Accounts for incomplete incoming bodies and for unsent responses. The body of an outgoing request belongs
    * to its caller.
@@ -107,6 +109,7 @@ interface Exchange extends CancelToken {
   readonly id: number;
   /** Undefined if the other end has sent the request. */
   readonly resolve: ((result: CallResult) => void) | undefined;
+  readonly callerToken: CancelToken | undefined;
   readonly maxIncomingBytes: number;
   readonly stopTimer: Cancel;
   chargedBytes: number;
@@ -141,12 +144,13 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
   function open(
     id: number,
     maxIncomingBytes: number,
-    timeoutMs: number = tunnelLimits.exchangeTimeoutMs,
+    { timeoutMs = tunnelLimits.exchangeTimeoutMs, token }: Partial<RequestOptions> = {},
     resolve?: Exchange["resolve"],
   ): Exchange {
     const exchange: Exchange = {
       id,
       resolve,
+      callerToken: token,
       maxIncomingBytes,
       stopTimer: clock.after(timeoutMs, () => cancel(exchange, "deadline")),
       chargedBytes: 0,
@@ -247,6 +251,7 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
     else if (body.length() === bodyLengthOf(frame))
       deliver(exchange, frame, body.take(body.length()));
     else if (!charge(exchange, bytes.length)) cancel(exchange, "busy");
+    else if (exchange.callerToken?.onProgress?.(body.length()) === false) cancel(exchange, "busy");
   }
 
   function deliver(exchange: Exchange, frame: MessageFrame, body: Uint8Array): void {
@@ -299,13 +304,14 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
   }
 
   return {
-    request: (head, body, { maxResponseBytes, timeoutMs, token }) =>
+    request: (head, body, options) =>
       new Promise((resolve) => {
+        const { maxResponseBytes, token } = options;
         if (isClosed || token?.isCancelled) return resolve(refuse("gone"));
         if (validateHead(head) !== undefined) return resolve(refuse("failed"));
         if (isCongested()) return resolve(refuse("busy"));
         lastOwnId = (lastOwnId + 2) % 2 ** 32;
-        const exchange = open(lastOwnId, maxResponseBytes, timeoutMs, resolve);
+        const exchange = open(lastOwnId, maxResponseBytes, options, resolve);
         if (token !== undefined) token.onCancel = () => cancel(exchange, "gone");
         sendMessage(exchange, head, body);
       }),

@@ -204,6 +204,49 @@ test("callers that read nothing do not fill the memory, and cost the nara nothin
   await until(async () => (await relay.metric("held_bytes")) < 1000);
 });
 
+test.each(["tunnels", "other servers"])(
+  "one caller cannot fill the memory through many %s",
+  async (senders) => {
+    const relay = await startRelay(["--allow-egress", "127.0.0.0/8"]);
+    onTestFinished(relay.stop);
+    const chunk = Buffer.alloc(32_000);
+    /** Each sender has its own IP address, and stops after 15 MB of its response. */
+    const startTunnel = async (from: string): Promise<string> => {
+      const { address, socket, frames, say } = await relay.openRawTunnel(`at-${from.slice(-2)}`, {
+        from,
+      });
+      socket.once("message", () => {
+        const id = frames[0]?.id ?? 0;
+        const head = { status: 200, fields: [] };
+        say({ type: "response", id, head, body: Buffer.alloc(0), chunkedBytes: 16_000_000 });
+        say(...times(470, () => ({ type: "chunk", id, body: chunk }) as const));
+      });
+      return address;
+    };
+    const startServer = async (host: string): Promise<string> => {
+      const body = Buffer.alloc(15_000_000);
+      const peer = await startRawPeer(
+        (socket) => socket.write("HTTP/1.1 200 OK\r\n\r\n", () => socket.write(body)),
+        undefined,
+        host,
+      );
+      onTestFinished(peer.stop);
+      return peer.address;
+    };
+    const start = senders === "tunnels" ? startTunnel : startServer;
+    const addresses = await Promise.all(times(12, (at) => start(`127.2.0.${10 + at}`)));
+    const mallory = await relay.openRawTunnel("mallory", { from: attacker });
+    for (const [at, authority] of addresses.entries())
+      mallory.say(
+        requestFrame(2 * at + 1, { method: "GET", authority, target: "/coordinates", fields: [] }),
+      );
+    const refusal = await until(() => mallory.frames.find(({ type }) => type === "cancel"));
+    expect(refusal).toMatchObject({ reason: "busy" });
+    expect(await relay.metric("held_bytes")).toBeLessThan(1.6 * limits.source.memoryBytes);
+    expect(await relay.metric("tunnels")).toBe(senders === "tunnels" ? 13 : 1);
+  },
+);
+
 test("an answer above the limit is not read", async () => {
   const { relay, expectService } = await startWithBystander();
   const answer = { status: 200, headers: new Map(), body: new Uint8Array(128_000_000) };

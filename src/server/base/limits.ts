@@ -104,6 +104,8 @@ export const limits = {
     memoryBytes: 512 * mb,
     /** Bytes that each source may still keep above that. */
     leastMemoryBytes: mb,
+    /** Hard limit for all sources together. Only a flood from many sources reaches it. */
+    maxMemoryBytes: 640 * mb,
     /** Bytes that wait for a slow disk in each table, or for the bus in each direction. */
     backlogBytes: 48 * mb,
     /** A server that has missed the message about an erasure finds its tombstones after this time. */

@@ -148,7 +148,10 @@ export function holdUntilClosed(source: Source, response: ServerResponse): Memor
       response.on("close", release);
     }
     hold ??= source.hold();
-    return hold(bytes);
+    if (hold(bytes)) return true;
+    // The caller drops the bytes now, but a client that reads nothing can keep the response open.
+    hold(0);
+    return false;
   };
 }
 

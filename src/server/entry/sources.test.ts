@@ -62,6 +62,15 @@ test("while the memory of the server is full, each source still gets one megabyt
   expect([hold(2 ** 20), hold(2 ** 20 + 1)]).toEqual([true, false]);
 });
 
+test("all sources together never keep more than the hard limit", () => {
+  const all = { bytes: 0 };
+  for (let count = 0; count < limits.server.connections; count++) {
+    const hold = createTestSource({}, all).source.hold();
+    if (!hold(limits.server.leastMemoryBytes)) hold(0);
+  }
+  expect(all.bytes).toBe(limits.server.maxMemoryBytes);
+});
+
 test("a source gets its share of each kind of place, at least 16, and a freed place at once", () => {
   const { source } = createTestSource({ share: 0.5 });
   const takeAll = (kind: string, total: number) =>

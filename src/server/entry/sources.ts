@@ -100,11 +100,12 @@ export function createSource(deps: SourceDeps): Source {
     if (!isWithin) deps.onOverLimit(limit);
     return isWithin;
   };
-  const isWithinMemory = (): boolean =>
-    memoryBytes <=
-    (memoryOfAll.bytes > limits.server.memoryBytes
-      ? limits.server.leastMemoryBytes
-      : own.memoryBytes);
+  const isWithinMemory = (): boolean => {
+    const { server } = limits;
+    const isScarce = memoryOfAll.bytes > server.memoryBytes;
+    const allowedBytes = isScarce ? server.leastMemoryBytes : own.memoryBytes;
+    return memoryBytes <= allowedBytes && memoryOfAll.bytes <= server.maxMemoryBytes;
+  };
   const addPlaces = (kind: string, count: number): void => {
     places.set(kind, (places.get(kind) ?? 0) + count);
     if (places.get(kind) === 0) places.delete(kind);

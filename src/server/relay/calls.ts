@@ -1,6 +1,6 @@
 /**
- * A call is one HTTP request on the mesh, with its response. The relay buffers both bodies whole. A call counts as
- * memory of its caller's client IP, and a body that is still arriving as memory of its sender's.
+ * A call is one HTTP request on the mesh, with its response. The relay buffers both bodies whole, and charges them to
+ * the memory of client IPs (docs/reference/tunnel.md §4).
  */
 import { maxBatchBytes } from "../../nara/base/limits.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
@@ -11,27 +11,45 @@ import {
   type RequestHead,
   validateHead,
 } from "../../tunnel/frames.ts";
-import { type Call, type CallResult, tunnelLimits } from "../../tunnel/tunnel.ts";
+import { type Call, type CallResult, type CancelToken, tunnelLimits } from "../../tunnel/tunnel.ts";
 import { authorityOfMeshIp } from "../base/network-address.ts";
 import type { Bus } from "../cluster/bus.ts";
-import type { MemoryHold, Source } from "../entry/sources.ts";
+import type { Source } from "../entry/sources.ts";
 
 /** A call to a nara at another server. Never rejects. */
 export type Egress = (
   caller: { readonly name: string; readonly source: Source },
-  head: RequestHead,
-  body: Uint8Array,
+  ...call: Parameters<Call>
 ) => Promise<CallResult>;
 
 /** What an open call takes besides its bodies: its heads, its objects and its timers. */
 const bytesPerCall = 32 * 1024;
 
 /**
- * Counts a new call. It is refused when half of the source's memory is used, so that calls to slow naras never
- * cost the source its connections.
+ * An arriving response is charged to its sender. Its caller is charged this share too, or one caller could fill the
+ * server through many honest senders. With the full amount, one hostile sender could block its callers.
  */
-export const mayBeginCall = (source: Source, hold: MemoryHold, bodyBytes: number): boolean =>
-  source.hasSpareMemory() && hold(bytesPerCall + bodyBytes);
+const callersShare = 0.5;
+
+/**
+ * Charges a call to its caller until `run` has ended, even after a cancel, because the call may go on elsewhere.
+ * Calls get only half of the source's memory, so that slow naras never cost the source its connections.
+ */
+export async function chargeCall<Result>(
+  source: Source,
+  bodyBytes: number,
+  token: CancelToken,
+  run: () => Promise<Result>,
+): Promise<Result | CallResult> {
+  const hold = source.hold();
+  token.onProgress = (responseBytes) =>
+    source.hasSpareMemory() && hold(bytesPerCall + bodyBytes + callersShare * responseBytes);
+  try {
+    return token.onProgress(0) ? await run() : refuse("busy");
+  } finally {
+    hold(0);
+  }
+}
 
 /**
  * The headers that pass through the relay, in both directions (docs/reference/tunnel.md §3). `content-length` is not
@@ -47,8 +65,11 @@ const forwardedNames = new Set([
   "date",
 ]);
 
+export const isForwarded = (name: string): boolean =>
+  forwardedNames.has(name) || name.startsWith("x-nara-");
+
 export const forwardedFields = (fields: HeadFields): HeadFields =>
-  fields.filter(([name]) => forwardedNames.has(name) || name.startsWith("x-nara-"));
+  fields.filter(([name]) => isForwarded(name));
 
 /** @param raw alternating names and values, as Node provides them */
 export function fieldsFromRaw(raw: readonly string[]): HeadFields {

@@ -17,7 +17,12 @@ import { jsonUtf8 } from "../../nara/mesh/wire/http.ts";
 import { isMeshRequest } from "../../nara/mesh/wire/protocol.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import { type CancelReason, type RequestHead, validateHead } from "../../tunnel/frames.ts";
-import { type CallResponse, type CallResult, tunnelLimits } from "../../tunnel/tunnel.ts";
+import {
+  type CallResponse,
+  type CallResult,
+  type CancelToken,
+  tunnelLimits,
+} from "../../tunnel/tunnel.ts";
 import type { PushEgress } from "../api/push.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
@@ -153,7 +158,7 @@ export function createEgress(deps: EgressDeps): Egress {
     return accept(nara.body);
   };
 
-  return async ({ name, source }, head, body) => {
+  return async ({ name, source }, head, body, token) => {
     const target = targetOf(head, body);
     if (!target.ok) return target;
     const address = await addressOf(target.value);
@@ -168,6 +173,7 @@ export function createEgress(deps: EgressDeps): Egress {
             ...head,
             body,
             caller: source,
+            onProgress: token?.onProgress,
             authority: target.value,
             address: address.value,
             localAddress: deps.localAddressOf(name, address.value),
@@ -258,8 +264,9 @@ export function createPushEgress(deps: PushEgressDeps): PushEgress {
   };
 }
 
-export interface OutgoingRequest extends Pick<RequestHead, "method" | "target" | "fields"> {
+interface OutgoingRequest extends Pick<RequestHead, "method" | "target" | "fields"> {
   readonly caller: Source;
+  readonly onProgress?: CancelToken["onProgress"];
   readonly authority: Authority;
   /** The IP address that was checked. The name in `authority` is not looked up again. */
   readonly address: string;
@@ -305,6 +312,9 @@ const requestOverHttp = (
     const received = createByteQueue();
     const sender = sources.at(address);
     const hold = sender.hold();
+    // Strangers can ask a host for large responses. That must not cost its IP address any connections.
+    const charge = (bytes: number): boolean =>
+      hold(bytes) && sender.hasSpareMemory() && outgoing.onProgress?.(bytes) !== false;
     let lossReason: CancelReason = "unreachable";
     const finish = (outcome: CallResult): void => {
       resolve(outcome);
@@ -337,7 +347,7 @@ const requestOverHttp = (
       response.on("data", (piece: Buffer) => {
         received.push(piece);
         if (received.length() > outgoing.maxAnswerBytes) fail("too large");
-        else if (!sent.destroyed && !hold(received.length())) fail("busy");
+        else if (!sent.destroyed && !charge(received.length())) fail("busy");
       });
       response.on("end", () => finish(accept({ head, body: received.take(received.length()) })));
     });

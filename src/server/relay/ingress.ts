@@ -28,7 +28,7 @@ import {
 } from "../entry/http-server.ts";
 import type { RequestRules } from "../entry/request-rules.ts";
 import { overLimit, type Source, type Sources } from "../entry/sources.ts";
-import { fieldsFromRaw, forwardedFields, mayBeginCall } from "./calls.ts";
+import { chargeCall, fieldsFromRaw, forwardedFields } from "./calls.ts";
 
 interface IngressDeps {
   readonly sources: Sources;
@@ -53,15 +53,12 @@ export const createIngress = (deps: IngressDeps): Server =>
   createHttpServer({
     sources: deps.sources,
     maxBodyBytes: limits.connection.bodyBytes,
-    refusalOf: (request) => deps.refusalOf({ ...request.headers, host: hostOf(request) }),
-    async answer(httpCall) {
-      const { source, body, response } = httpCall;
-      // A call on the bus goes on if its caller leaves, so it counts until its own end.
-      const hold = source.hold();
-      if (mayBeginCall(source, hold, body.length)) await answerCaller(deps, httpCall);
-      else refuseRequest(response, 503, overLimit.memory);
-      hold(0);
+    refusalOf(request) {
+      const { headers } = request;
+      const host = hostOf(request);
+      return deps.refusalOf(host === headers.host ? headers : { ...headers, host });
     },
+    answer: (httpCall) => void answerCaller(deps, httpCall),
   });
 
 async function answerCaller(deps: IngressDeps, httpCall: HttpCall): Promise<void> {
@@ -79,7 +76,9 @@ async function answerCaller(deps: IngressDeps, httpCall: HttpCall): Promise<void
 
   const token: CancelToken = { isCancelled: false };
   response.on("close", () => signalCancel(token));
-  const result = await deps.call(source, head, body, token);
+  const result = await chargeCall(source, body.length, token, () =>
+    deps.call(source, head, body, token),
+  );
   if (result === undefined) return refuse(421, "nobody has this address");
   if (!result.ok) {
     const why =

@@ -22,7 +22,7 @@ import { closeCode } from "../entry/connection.ts";
 import type { Source } from "../entry/sources.ts";
 import type { NaraKey } from "../plaza/kept-chaus.ts";
 import type { MeshAddresses, TunnelRefusal } from "./addresses.ts";
-import { callOnBus, type Egress, forwardedFields, serveOnBus } from "./calls.ts";
+import { callOnBus, type Egress, forwardedFields, isForwarded, serveOnBus } from "./calls.ts";
 
 export interface NaraInVillage extends NaraKey {
   readonly village: number;
@@ -181,7 +181,7 @@ export function createRoutes(deps: RoutesDeps) {
   const open = { calls: 0, onBus: 0 };
 
   /** Undefined if no relay has this nara. */
-  const callRelayed = async (
+  const callRelayed = (
     village: number,
     name: string | undefined,
     source: Source,
@@ -190,28 +190,25 @@ export function createRoutes(deps: RoutesDeps) {
     token: CancelToken | undefined,
   ): Promise<CallResult | undefined> => {
     // Naras limit their work for each source. The caller must not choose this header.
-    const others = forwardedFields(fields).filter(([field]) => field !== sourceHeader);
-    const head = {
-      method,
-      authority,
-      target,
-      fields: [...others, [sourceHeader, source.code] as const],
-    };
+    const forwarded = fields.filter(([field]) => isForwarded(field) && field !== sourceHeader);
+    forwarded.push([sourceHeader, source.code]);
+    const head = { method, authority, target, fields: forwarded };
     const here = deps.present.byName.get(name ?? "");
     if (here?.village === village) return here.call(head, body, token);
-    const meshIp = deps.addressesIn(village).onBus(head.authority);
+    const meshIp = deps.addressesIn(village).onBus(authority);
     open.onBus += 1;
-    const result = await callOnBus(bus, { village, meshIp }, head, body);
-    open.onBus -= 1;
-    return result;
+    return callOnBus(bus, { village, meshIp }, head, body).finally(() => {
+      open.onBus -= 1;
+    });
   };
 
   const counted = async <Result extends CallResult | undefined>(
     head: RequestHead,
     call: () => Promise<Result>,
   ): Promise<Result | CallResult> => {
-    const [, caller = ""] = head.fields.find(([field]) => field === "x-nara-name") ?? [];
-    if (blocklist.hasNara(fromFieldText(caller))) return refuse("forbidden");
+    const caller = head.fields.find(([field]) => field === "x-nara-name")?.[1];
+    if (caller !== undefined && blocklist.hasNara(fromFieldText(caller)))
+      return refuse("forbidden");
     const beganMs = clock.monotonicMs();
     open.calls += 1;
     const result = await call();
@@ -238,7 +235,9 @@ export function createRoutes(deps: RoutesDeps) {
           if (relayed?.ok) metrics.add("neighbour_requests", 1);
           if (relayed !== undefined) return relayed;
           const isOutside = target === undefined && village === firstVillage;
-          return isOutside ? deps.egress({ name, source }, head, body) : refuse("unreachable");
+          return isOutside
+            ? deps.egress({ name, source }, head, body, token)
+            : refuse("unreachable");
         }),
   };
 }

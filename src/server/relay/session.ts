@@ -52,7 +52,7 @@ import { overLimit, type Source } from "../entry/sources.ts";
 import type { Erasures } from "../erasure/erasures.ts";
 import { type KeptChaus, maxIntroductionBytes, type NaraKey } from "../plaza/kept-chaus.ts";
 import type { Homes } from "../plaza/villages.ts";
-import { mayBeginCall } from "./calls.ts";
+import { chargeCall } from "./calls.ts";
 import type { Directory } from "./directory.ts";
 import { jsonAnswer } from "./egress.ts";
 import type { NameOwners } from "./names.ts";
@@ -251,18 +251,14 @@ function openTunnel(
       return holdBodies(bodyBytes) && (bytes < 0 || source.hasSpareMemory());
     },
     async serve(head, body, token) {
-      const hold = source.hold();
-      const isAdmitted = source.mayRequest() && mayBeginCall(source, hold, body.length);
-      // A call that is cancelled may go on, for example on the bus, so it counts until its own end.
-      const result = await new Promise<CallResult>((resolve) => {
-        if (!isAdmitted) resolve(refuse("busy"));
-        else
+      if (!source.mayRequest()) return refuse("busy");
+      const routeInTurn = () =>
+        new Promise<CallResult>((resolve) => {
           source.inTurn(() =>
-            resolve(token?.isCancelled ? refuse("gone") : route(head, body, token)),
+            resolve(token.isCancelled ? refuse("gone") : route(head, body, token)),
           );
-      });
-      hold(0);
-      return result;
+        });
+      return chargeCall(source, body.length, token, routeInTurn);
     },
   });
   connection.onMessage = (bytes, isBinary) =>

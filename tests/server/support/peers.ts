@@ -4,19 +4,19 @@ import { createServer as createHttpServer, type RequestListener } from "node:htt
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { pingAnswerOf } from "./relay.ts";
 
-async function listen(server: Server) {
+async function listen(server: Server, host = "127.0.0.1") {
   const sockets = new Set<Socket>();
   server.on("connection", (socket) => {
     sockets.add(socket);
     socket.on("error", () => {}).once("close", () => sockets.delete(socket));
   });
-  await once(server.listen(0, "127.0.0.1"), "listening");
+  await once(server.listen(0, host), "listening");
   const { port } = server.address() as AddressInfo;
   const stop = (): void => {
     server.close();
     for (const socket of sockets) socket.destroy();
   };
-  return { port, address: `127.0.0.1:${port}`, sockets, stop };
+  return { port, address: `${host}:${port}`, sockets, stop };
 }
 
 /** `asked` has the `Host` and the path of each request. */
@@ -37,6 +37,7 @@ export async function startHttpPeer(
 export async function startRawPeer(
   answer: (socket: Socket) => void,
   ping = `HTTP/1.1 200 OK\r\n\r\n${pingAnswerOf("peer")}`,
+  host?: string,
 ) {
   const heard: string[] = [];
   const server = createServer({ noDelay: true }, (socket) => {
@@ -46,5 +47,5 @@ export async function startRawPeer(
       else answer(socket);
     });
   });
-  return { ...(await listen(server)), heard };
+  return { ...(await listen(server, host)), heard };
 }
