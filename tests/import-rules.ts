@@ -181,13 +181,15 @@ const layers: readonly Layer[] = [
   },
   {
     folder: "src/tunnel/",
-    rule: "the tunnel imports itself, noble, and codecs and contracts of the nara: both its ends use it",
+    rule: "the tunnel imports itself, noble, valibot, and codecs and contracts of the nara: both its ends use it",
     mayImport: (target) =>
       startsWithAny(target, "src/tunnel/", "src/nara/codec/") ||
       isOneOf(
         target,
         "src/nara/base/outcome.ts",
         "src/nara/base/ports.ts",
+        "src/nara/base/schemas.ts",
+        "valibot",
         "@noble/ciphers",
         "@noble/hashes",
       ),

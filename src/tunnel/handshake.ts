@@ -4,12 +4,12 @@
  * challenge, so it is not valid at another relay, in another connection or later.
  */
 
+import * as v from "valibot";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import { type Guide, type KeyPair, maxGuides, type SignatureClaim } from "../nara/base/ports.ts";
+import { parseJsonAs, wholeNumber } from "../nara/base/schemas.ts";
 import { decodeBase64, encodeBase64 } from "../nara/codec/base64.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
-
-const base58Id = /^[1-9A-HJ-NP-Za-km-z]{1,64}$/;
 
 /** The WebSocket subprotocol. */
 export const tunnelProtocol = "nara-tunnel";
@@ -65,11 +65,10 @@ export interface ChallengeAnswer {
 export interface Welcome {
   /** The address at which others call the nara. The nara announces it as its mesh address. */
   readonly address: string;
-  /** Older relays have only the first one. */
   readonly village: number;
-  /** The residents of that village. Older relays name none. */
+  /** The residents of that village. */
   readonly guides: readonly Guide[];
-  /** The ephemeral X25519 key for the server API (relay-requests.ts). Older relays have no API. */
+  /** The ephemeral X25519 key for the server API (relay-requests.ts). */
   readonly sessionKey?: Uint8Array | undefined;
 }
 
@@ -79,6 +78,48 @@ export interface TunnelIdentity {
   readonly id: string;
   readonly keyPair: KeyPair;
 }
+
+export const base64Of = (byteCount: number) =>
+  v.pipe(
+    v.string(),
+    v.check((text) => decodeBase64(text)?.length === byteCount),
+  );
+/** A list whose invalid entries are left out. */
+export const lenientList = <Entry>(entry: v.GenericSchema<unknown, Entry>, maxLength: number) =>
+  v.pipe(
+    v.fallback(v.array(v.unknown()), []),
+    v.transform((list) =>
+      list.slice(0, maxLength).filter((item): item is Entry => v.is(entry, item)),
+    ),
+  );
+/** The signed text has one line for each field. */
+const singleLine = v.regex(/^[^\n\r]*$/);
+
+const challengeSchema = v.object({
+  versions: v.array(v.unknown()),
+  nonce: base64Of(nonceBytes),
+  host: v.string(),
+  time: wholeNumber(1),
+});
+const versionSchema = v.object({ version: v.literal(tunnelVersion) });
+const answerSchema = v.object({
+  name: v.pipe(v.string(), singleLine),
+  /** Base58. */
+  id: v.pipe(v.string(), v.regex(/^[1-9A-HJ-NP-Za-km-z]{1,64}$/)),
+  key: v.pipe(v.string(), singleLine),
+  signature: v.string(),
+});
+const wishSchema = v.object({ village: wholeNumber(0), near: v.string() });
+const welcomeSchema = v.object({
+  ...versionSchema.entries,
+  address: v.pipe(v.string(), v.maxLength(255)),
+  village: v.fallback(wholeNumber(1), firstVillage),
+  guides: v.optional(lenientList(v.object({ name: v.string(), key: base64Of(32) }), maxGuides), []),
+  session: v.optional(v.string()),
+});
+
+const parseMessage = <Value>(schema: v.GenericSchema<unknown, Value>, text: string) =>
+  text.length > maxHandshakeBytes ? undefined : parseJsonAs(schema, text);
 
 export const challengeText = ({ nonce, host, timeMs }: Challenge): string =>
   JSON.stringify({ versions: [tunnelVersion], nonce: encodeBase64(nonce), host, time: timeMs });
@@ -106,17 +147,9 @@ export function answerChallenge(
   nowMs: number,
   wish?: VillageWish,
 ): Outcome<string> {
-  const message = readObject(text);
-  const { versions, nonce, host, time } = message ?? {};
-  if (
-    !Array.isArray(versions) ||
-    typeof nonce !== "string" ||
-    typeof host !== "string" ||
-    !isTime(time) ||
-    decodeBase64(nonce)?.length !== nonceBytes
-  ) {
-    return refuse("the server at this address is not a relay");
-  }
+  const challenge = parseMessage(challengeSchema, text);
+  if (challenge === undefined) return refuse("the server at this address is not a relay");
+  const { versions, nonce, host, time } = challenge;
   if (!versions.includes(tunnelVersion)) return refuse(otherVersionReason);
   if (host !== calledHost) return refuse("the relay's challenge is meant for another host");
   const skewMs = nowMs - time;
@@ -142,18 +175,11 @@ export function readAnswer(
   challenge: Challenge,
   nowMs: number,
 ): Outcome<ChallengeAnswer> {
-  const { version, name, id, key, signature, village, near } = readObject(text) ?? {};
-  if (version !== tunnelVersion) return refuse(`this relay speaks version ${tunnelVersion}`);
-  if (
-    typeof name !== "string" ||
-    typeof id !== "string" ||
-    typeof key !== "string" ||
-    typeof signature !== "string" ||
-    /[\n\r]/.test(name + key) ||
-    !base58Id.test(id)
-  ) {
-    return refuse("not an answer");
-  }
+  if (!parseMessage(versionSchema, text))
+    return refuse(`this relay speaks version ${tunnelVersion}`);
+  const answer = parseMessage(answerSchema, text);
+  if (answer === undefined) return refuse("not an answer");
+  const { name, id, key, signature } = answer;
   if (Math.abs(nowMs - challenge.timeMs) > maxClockSkewMs) return refuse("an answer too late");
   const publicKey = decodeBase64(key);
   const signatureBytes = decodeBase64(signature);
@@ -168,7 +194,7 @@ export function readAnswer(
       key,
     }),
   );
-  const wish = isCount(village) && typeof near === "string" ? { village, near } : undefined;
+  const wish = parseMessage(wishSchema, text);
   return accept({
     name,
     id,
@@ -179,25 +205,14 @@ export function readAnswer(
 }
 
 export function readWelcome(text: string): Outcome<Welcome> {
-  const { version, address, village, guides, session } = readObject(text) ?? {};
-  return version === tunnelVersion && typeof address === "string" && address.length <= 255
-    ? accept({
-        address,
-        village: (isCount(village) && village) || firstVillage,
-        guides: readGuides(guides),
-        sessionKey: typeof session === "string" ? decodeBase64(session) : undefined,
-      })
-    : refuse("the relay sent an invalid welcome");
-}
-
-/** Leaves out invalid entries. */
-function readGuides(value: unknown): readonly Guide[] {
-  if (!Array.isArray(value)) return [];
-  return value.slice(0, maxGuides).flatMap((entry: unknown): readonly Guide[] => {
-    if (!isObject(entry)) return [];
-    const { name, key } = entry;
-    if (typeof name !== "string" || typeof key !== "string") return [];
-    return decodeBase64(key)?.length === 32 ? [{ name, publicKey: key }] : [];
+  const welcome = parseMessage(welcomeSchema, text);
+  if (welcome === undefined) return refuse("the relay sent an invalid welcome");
+  const { address, village, guides, session } = welcome;
+  return accept({
+    address,
+    village,
+    guides: guides.map(({ name, key }) => ({ name, publicKey: key })),
+    sessionKey: session === undefined ? undefined : decodeBase64(session),
   });
 }
 
@@ -213,20 +228,3 @@ interface SignedFields {
 /** No other signed text of a nara begins like this, because names have no spaces. */
 const signedText = ({ nonce, host, time, name, id, key }: SignedFields): string =>
   ["nara tunnel v1", nonce, host, time, name, id, key].join("\n");
-
-const isCount = (value: unknown): value is number =>
-  typeof value === "number" && Number.isSafeInteger(value) && value >= 0;
-const isTime = (value: unknown): value is number => isCount(value) && value > 0;
-
-function readObject(text: string): Readonly<Record<string, unknown>> | undefined {
-  if (text.length > maxHandshakeBytes) return undefined;
-  try {
-    const value: unknown = JSON.parse(text);
-    return isObject(value) ? value : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === "object" && value !== null && !Array.isArray(value);

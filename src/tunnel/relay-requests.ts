@@ -7,10 +7,12 @@ import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { concatBytes, randomBytes } from "@noble/hashes/utils.js";
+import * as v from "valibot";
 import type { MeshHint } from "../nara/base/ports.ts";
-import { decodeBase64 } from "../nara/codec/base64.ts";
+import { parseJsonAs } from "../nara/base/schemas.ts";
 import { fromUtf8, utf8 } from "../nara/codec/utf8.ts";
 import type { RequestHead } from "./frames.ts";
+import { base64Of, lenientList } from "./handshake.ts";
 
 /** Requests with this authority are for the relay itself. */
 export const relayAuthority = "";
@@ -19,7 +21,12 @@ export const directoryPath = "/naras";
 export const maxListedNaras = 16;
 /** 16 entries with names of 63 code points and addresses of 255 characters fit. */
 export const maxDirectoryBytes = 16 * 1024;
-const maxAddressLength = 255;
+const entrySchema = v.object({
+  name: v.string(),
+  key: base64Of(32),
+  address: v.pipe(v.string(), v.nonEmpty(), v.maxLength(255)),
+});
+const directorySchema = v.object({ naras: lenientList(entrySchema, maxListedNaras) });
 
 /** @param name the nara to ask for. Without it, the relay chooses some naras. */
 export const directoryTarget = (name?: string): string =>
@@ -39,26 +46,9 @@ export const directoryText = (listed: readonly MeshHint[]): string =>
  * must still prove its key.
  */
 export function readDirectory(text: string): readonly MeshHint[] {
-  let parsed: unknown;
-  try {
-    parsed = JSON.parse(text);
-  } catch {
-    return [];
-  }
-  if (!isObject(parsed) || !Array.isArray(parsed.naras)) return [];
-  return parsed.naras.slice(0, maxListedNaras).flatMap((entry: unknown): readonly MeshHint[] => {
-    if (!isObject(entry)) return [];
-    const { name, key, address } = entry;
-    if (typeof name !== "string" || typeof key !== "string" || typeof address !== "string") {
-      return [];
-    }
-    if (address === "" || address.length > maxAddressLength) return [];
-    return decodeBase64(key)?.length === 32 ? [{ name, publicKey: key, meshIp: address }] : [];
-  });
+  const naras = parseJsonAs(directorySchema, text)?.naras ?? [];
+  return naras.map(({ name, key, address }) => ({ name, publicKey: key, meshIp: address }));
 }
-
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === "object" && value !== null;
 
 /** The body is a chau that the relay publishes if the nara disappears, or empty to withdraw the earlier one. */
 export const keptChauPath = "/chau";

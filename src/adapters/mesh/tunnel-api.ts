@@ -34,18 +34,7 @@ type Link =
       sequence: number;
     };
 
-export interface TunnelApi {
-  readonly server: ServerApi;
-  /** @param sessionKey from the welcome */
-  onOpen(tunnel: Pick<Tunnel, "request">, sessionKey: Uint8Array | undefined): void;
-  onClosed(state: Closed): void;
-  handleMailNotification(): CallResponse;
-}
-
-export function createTunnelApi(
-  clock: Pick<Clock, "after">,
-  seed: Uint8Array | undefined,
-): TunnelApi {
+export function createTunnelApi(clock: Pick<Clock, "after">, seed: Uint8Array | undefined) {
   const linkChanges = createListeners<void>();
   const stateChanges = createListeners<void>();
   const newMail = createListeners<void>();
@@ -99,15 +88,16 @@ export function createTunnelApi(
       setFocused(focused) {
         isFocused = focused;
       },
-    },
-    onOpen(tunnel, sessionKey) {
+    } satisfies ServerApi,
+    /** @param sessionKey from the welcome */
+    onOpen(tunnel: Pick<Tunnel, "request">, sessionKey: Uint8Array | undefined): void {
       const cipher = seed && sessionKey && deriveClientCipher(seed, sessionKey);
       setLink(
         cipher ? { state: "connected", tunnel, cipher, sequence: 0 } : { state: "unsupported" },
       );
     },
-    onClosed: (closed) => setLink({ state: closed }),
-    handleMailNotification() {
+    onClosed: (closed: Closed) => setLink({ state: closed }),
+    handleMailNotification(): CallResponse {
       newMail.notify();
       const status = isFocused ? focusStatus.focused : focusStatus.away;
       return { head: { status, fields: [] }, body: new Uint8Array() };

@@ -20,7 +20,6 @@ import type {
 import { backoffMs } from "../../nara/base/retry.ts";
 import type { ServerApi } from "../../nara/base/server-api.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { createServing } from "../../nara/mesh/serving.ts";
 import {
   type CancelReason,
   fromFieldText,
@@ -372,3 +371,17 @@ const toFields = (headers: MeshHeaders): HeadFields =>
 
 const toHeaders = (fields: HeadFields): MeshHeaders =>
   new Map(fields.map(([name, value]) => [name, fromFieldText(value)]));
+
+/** Holds the handler for requests from peers. There is none at first, and a new one replaces the old one. */
+export function createServing() {
+  let handler: MeshHandler | undefined;
+  return {
+    serve(next: MeshHandler): Cancel {
+      handler = next;
+      return () => {
+        if (handler === next) handler = undefined;
+      };
+    },
+    handler: () => handler,
+  };
+}

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { accept, refuse } from "../base/outcome.ts";
-import type { MeshTransport } from "../base/ports.ts";
+import { type MeshTransport, noMesh } from "../base/ports.ts";
 import { encodeBase64 } from "../codec/base64.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../events/sync-event.ts";
@@ -51,7 +51,7 @@ beforeEach(() => {
   bobsDoor.serve(naraBob.ask);
   peers.addHint("bob", bobsIp);
   client = createMeshClient({
-    send: mesh.join("100.64.0.1").send,
+    transport: mesh.join("100.64.0.1"),
     me: alice,
     keyring: naraOf(alice).keyring,
     clock,
@@ -296,7 +296,7 @@ describe("addresses that alice uses", () => {
 
   test("a request without an answer ends after its deadline", async () => {
     const deaf = createMeshClient({
-      send: () => new Promise(() => {}),
+      transport: { ...noMesh, send: () => new Promise(() => {}) },
       me: alice,
       keyring: naraOf(alice).keyring,
       clock,

@@ -1,5 +1,5 @@
 /**
- * Sends requests to peers by name, and checks their answers
+ * Sends signed requests to peers by name, and verifies their responses with the key that is pinned for that name
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §1; events-and-ledger.md §6, §7).
  */
 
@@ -7,12 +7,23 @@ import type { DropReason } from "../base/drops.ts";
 import { maxBatchBytes, maxFrameBytes } from "../base/limits.ts";
 import { nsPerS } from "../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
-import type { MeshTransport } from "../base/ports.ts";
+import type {
+  Clock,
+  Crypto,
+  ListQuestion,
+  MeshBounds,
+  MeshFailure,
+  MeshRequest,
+  MeshResponse,
+  MeshSend,
+  MeshTransport,
+} from "../base/ports.ts";
 import { bool, decodeGoStream, encodeGo, type GoType, struct, text } from "../codec/go-types.ts";
 import type { JsonRefusal } from "../codec/json-reader.ts";
+import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import { encodeSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import type { Coordinate } from "../identity/barrio.ts";
-import { type InSteps, runInTurns } from "../sync/event-list.ts";
+import { type Author, type InSteps, runInTurns } from "../sync/event-list.ts";
 import { syncRequest } from "../sync/sync-request.ts";
 import { readSyncResponse, type SyncResponse, syncResponseClaim } from "../sync/sync-response.ts";
 import {
@@ -23,15 +34,16 @@ import {
   type Zine,
   zineClaim,
 } from "../sync/zine.ts";
-import { verifyListAndConfirmName } from "../trust/keyring.ts";
-import { type Ask, type AskDeps, type AskRefusal, createAsk, type MeshQuestion } from "./ask.ts";
+import { type Keyring, verifyListAndConfirmName } from "../trust/keyring.ts";
 import {
   coordinatesAnswer,
   peerAnswer,
   pingAnswer,
   redirectHeader,
 } from "./endpoints/peer-info.ts";
-import { type PathOf, type Postcard, postcard } from "./wire/protocol.ts";
+import type { PeerRegistry } from "./peers.ts";
+import { dropReasons, isFresh, signatureHeader, signRequest, verifyResponse } from "./wire/auth.ts";
+import { type MeshPath, meshUrl, type PathOf, type Postcard, postcard } from "./wire/protocol.ts";
 
 export interface PingResult {
   /** Duration of the request and its answer. */
@@ -64,6 +76,45 @@ export interface SyncQuestion {
   readonly maxEvents?: number;
 }
 
+/**
+ * | type | meaning |
+ * |---|---|
+ * | read_only | this nara is in read-only mode, and asks nobody |
+ * | no_address | no address of the peer is known |
+ * | unreachable, timeout, too_large | see `MeshFailure` |
+ * | busy | too many requests are waiting for an answer already; or see `MeshFailure` |
+ * | untrusted | the answer is not from this peer, too old, or invalid |
+ * | refused | the peer refused the request |
+ */
+export interface AskRefusal {
+  readonly type: "read_only" | "no_address" | MeshFailure["type"] | "untrusted" | "refused";
+  /** A short sentence for a person. */
+  readonly why: string;
+  /** HTTP status of a refusal. */
+  readonly status?: number;
+}
+
+/** Whether a peer that refused with this status may answer later. */
+export const isOverloaded = (status: number | undefined): boolean =>
+  status === 429 || (status !== undefined && status >= 500);
+
+interface PeerRequest extends MeshBounds, ListQuestion {
+  readonly method: "GET" | "POST";
+  readonly path: MeshPath;
+  /** Without the question mark. */
+  readonly query?: string | undefined;
+  /** JSON. */
+  readonly body?: string;
+  readonly headers?: readonly (readonly [string, string])[];
+  /** Whether request and response are signed. An unsigned response is only a hint. */
+  readonly isAuthenticated: boolean;
+  /** The default is all known addresses of the peer. */
+  readonly addresses?: readonly string[];
+  /** The default is 200 only. */
+  readonly expectedStatuses?: readonly number[];
+  readonly ignoresReadOnly?: boolean;
+}
+
 type PeerReply<Value> = Promise<Outcome<Value, AskRefusal>>;
 
 export type MeshClient = ReturnType<typeof createMeshClient>;
@@ -76,26 +127,32 @@ const brief = { deadlineMs: questionTimeoutMs, maxBodyBytes: maxFrameBytes };
 const delivery = { deadlineMs: deliveryTimeoutMs, maxBodyBytes: maxFrameBytes };
 const batch = { deadlineMs: deliveryTimeoutMs, maxBodyBytes: maxBatchBytes };
 
+/** Each open request uses a connection, and memory for its response. */
+const maxOpenRequests = 64;
+/** The text of an error response is truncated to this length. */
+const maxReasonLength = 200;
+
 const success = struct({ from: text, success: bool });
 
-export interface MeshClientDeps extends AskDeps {
-  readonly transport?: Pick<MeshTransport, "askForList">;
-  /**
-   * In read-only mode, the nara sends no requests. Runtime messages are still sent, because `emit`
-   * has checked them already.
-   */
+export interface MeshClientDeps {
+  readonly transport: Pick<MeshTransport, "send" | "address" | "askForList">;
+  readonly me: Author;
+  readonly keyring: Pick<Keyring, "keyOf" | "confirm">;
+  readonly clock: Clock;
+  readonly crypto: Pick<Crypto, "verify">;
+  readonly peers: PeerRegistry;
+  /** In read-only mode, the nara sends no requests. */
   isReadOnly?(): boolean;
+  /** A response was dropped for this reason. */
+  countDrop?(reason: DropReason): void;
+  /** @param aheadMs how far this clock is ahead of the peer's clock, by a response that the peer signed */
+  noteSkew?(name: string, aheadMs: number): void;
 }
 
 export function createMeshClient(deps: MeshClientDeps) {
-  const { me, keyring, clock } = deps;
-  const askEvenIfReadOnly = createAsk(deps);
-  const ask: Ask = async (name, question) =>
-    deps.isReadOnly?.() === true
-      ? refuse({ type: "read_only", why: "this nara is in read-only mode" })
-      : askEvenIfReadOnly(name, question);
-
-  const askForList = deps.transport?.askForList ?? ((askNow) => askNow({}));
+  const { transport, me, keyring, clock, crypto, peers } = deps;
+  let openRequests = 0;
+  const askForList = transport.askForList ?? ((askNow) => askNow({}));
 
   const untrusted = (reason: DropReason, why: string) => {
     deps.countDrop?.(reason);
@@ -103,6 +160,75 @@ export function createMeshClient(deps: MeshClientDeps) {
   };
   const unreadable = (what: string, reason: JsonRefusal) =>
     untrusted(reason, `unreadable ${what}: ${reason}`);
+
+  /** Checks that the peer has signed this response within the last seconds. */
+  const authenticate = async (name: string, response: MeshResponse): PeerReply<MeshResponse> => {
+    const signed = await verifyResponse(response, { keyOf: keyring.keyOf, crypto });
+    if (!signed.ok) return untrusted(dropReasons[signed.refusal.type], signed.refusal.text);
+    if (signed.value.name !== name)
+      return untrusted("not_its_author", `${signed.value.name} answers in place of ${name}`);
+    const nowNs = clock.nowNs();
+    const aheadMs = Number(nowNs / 1_000_000n - signed.value.atMs);
+    deps.noteSkew?.(name, aheadMs);
+    if (isFresh(signed.value, nowNs)) return accept(response);
+    const why = `the clock of ${name} differs too much from the clock of this nara`;
+    return untrusted(aheadMs > 0 ? "stale" : "future", why);
+  };
+
+  const sendTo = async (
+    name: string,
+    address: string,
+    request: PeerRequest,
+  ): PeerReply<MeshResponse> => {
+    const send = request.send ?? transport.send;
+    const sending = send(meshUrl(address), toMeshRequest(request, me, clock.nowNs()), request);
+    const sent = await withDeadline(clock, request, sending);
+    if (!sent.ok) {
+      if (sent.refusal.type === "too_large") deps.countDrop?.("too_large");
+      return sent;
+    }
+    // Errors such as 429 are not signed.
+    const needsProof = sent.value.status === 200 || sent.value.headers.has(signatureHeader);
+    return request.isAuthenticated && needsProof ? authenticate(name, sent.value) : sent;
+  };
+
+  /** Tries the next address only if the peer is not at this one. */
+  const sendToPeer = async (name: string, request: PeerRequest): PeerReply<MeshResponse> => {
+    let result: Outcome<MeshResponse, AskRefusal> | undefined;
+    for (const address of request.addresses ?? peers.addressesOf(name)) {
+      result = await sendTo(name, address, request);
+      if (result.ok) break;
+      if (result.refusal.type === "untrusted") peers.removeHint(name, address);
+      else if (result.refusal.type !== "unreachable") break;
+      // If this nara itself has no connection, a missing response says nothing about the peer.
+      else if (transport.address() !== "") peers.countMiss(name, address);
+    }
+    return result ?? refuse({ type: "no_address", why: `no address of ${name} is known` });
+  };
+
+  const ask = async (
+    name: string,
+    request: PeerRequest,
+  ): PeerReply<MeshResponse & { readonly text: string }> => {
+    if (deps.isReadOnly?.() && !request.ignoresReadOnly)
+      return refuse({ type: "read_only", why: "this nara is in read-only mode" });
+    if (openRequests >= maxOpenRequests)
+      return refuse({ type: "busy", why: "this nara waits for too many answers already" });
+    openRequests++;
+    try {
+      const response = await sendToPeer(name, request);
+      if (!response.ok) return response;
+      await request.waitForReadPermit?.();
+      const { status, body } = response.value;
+      const { expectedStatuses = [200] } = request;
+      const text = fromUtf8(body);
+      if (expectedStatuses.includes(status)) return accept({ ...response.value, text });
+      const why = `server returned ${status}: ${text.trim().slice(0, maxReasonLength)}`;
+      return refuse({ type: "refused", why, status });
+    } finally {
+      openRequests--;
+    }
+  };
 
   /** The same zine is sent to several naras, so it is written only once. */
   let lastZine: { mine: readonly PrintedEvent[]; atS: bigint; text: string } | undefined;
@@ -118,8 +244,8 @@ export function createMeshClient(deps: MeshClientDeps) {
   const askJson = async <Value>(
     name: string,
     type: GoType<Value>,
-    question: MeshQuestion,
-  ): Promise<Outcome<Value, AskRefusal>> => {
+    question: PeerRequest,
+  ): PeerReply<Value> => {
     const answer = await ask(name, question);
     if (!answer.ok) return answer;
     const read = decodeGoStream(type, answer.value.text);
@@ -129,7 +255,7 @@ export function createMeshClient(deps: MeshClientDeps) {
   /** Asks for a list of events, and decodes it with `read`. Call it inside `askForList`. */
   const askAndRead = async <Value>(
     name: string,
-    question: MeshQuestion,
+    question: PeerRequest,
     read: (text: string) => InSteps<Outcome<Value, JsonRefusal>>,
     what = "answer",
   ): PeerReply<Value> => {
@@ -139,10 +265,10 @@ export function createMeshClient(deps: MeshClientDeps) {
     return list.ok ? list : unreadable(what, list.refusal);
   };
 
-  const ping = async (name: string, question: MeshQuestion): PeerReply<PingResult> => {
+  const ping = async (name: string, addresses: readonly string[]): PeerReply<PingResult> => {
     const sentMs = clock.monotonicMs();
     const headers = [["x-nara-from", me.name]] as const;
-    const answer = await askJson(name, pingAnswer, { ...question, headers });
+    const answer = await askJson(name, pingAnswer, { ...get("/ping"), headers, addresses });
     if (!answer.ok) return answer;
     const rttMs = clock.monotonicMs() - sentMs;
     const { from, public_key: publicKey, mesh_ip: meshIp } = answer.value;
@@ -155,13 +281,13 @@ export function createMeshClient(deps: MeshClientDeps) {
   };
 
   return {
-    ping: (name: string): PeerReply<PingResult> => ping(name, get("/ping")),
+    ping: (name: string): PeerReply<PingResult> => ping(name, peers.addressesOf(name)),
     /**
      * Pings a peer only at its proven address. Nobody signs the answer, so an answer from elsewhere
      * does not show that the peer is online.
      */
     pingProvenAddress: (name: string): PeerReply<PingResult> =>
-      ping(name, { ...get("/ping"), onlyProvenAddress: true }),
+      ping(name, peers.isProven(name) ? peers.addressesOf(name).slice(0, 1) : []),
 
     /** Undefined if the peer has no coordinates. */
     async fetchCoordinates(name: string): PeerReply<Coordinate | undefined> {
@@ -181,7 +307,11 @@ export function createMeshClient(deps: MeshClientDeps) {
     ): PeerReply<PeerHint> {
       const names = asked.map(encodeURIComponent).join(",");
       const query = `target=${encodeURIComponent(target)}&asked=${names}`;
-      const answer = await ask(name, { ...get("/peer/query"), query });
+      const answer = await ask(name, {
+        ...get("/peer/query"),
+        query,
+        expectedStatuses: [200, 307, 404],
+      });
       if (!answer.ok) return answer;
       if (answer.value.status === 307) {
         const next = answer.value.headers.get(redirectHeader) ?? "";
@@ -251,7 +381,8 @@ export function createMeshClient(deps: MeshClientDeps) {
     /** Sends a runtime message. Resolves with the reason if it could not be sent, else with undefined. */
     async sendMessage(toId: string, message: string, name: string): Promise<string | undefined> {
       if (name === "") return `peer not registered: ${toId}`;
-      const answer = await askEvenIfReadOnly(name, post("/mesh/message", message));
+      // `emit` has decided already whether this message may be sent.
+      const answer = await ask(name, { ...post("/mesh/message", message), ignoresReadOnly: true });
       return answer.ok ? undefined : answer.refusal.why;
     },
 
@@ -261,25 +392,54 @@ export function createMeshClient(deps: MeshClientDeps) {
       path: "/acquaintances" | "/clout",
       answer: GoType<Value>,
       query?: string,
-    ): PeerReply<Value> =>
-      askJson(name, answer, { ...get(path), ...(query && { query }), isAuthenticated: true }),
+    ): PeerReply<Value> => askJson(name, answer, { ...get(path), query, isAuthenticated: true }),
   };
 }
 
-const get = (path: PathOf<"GET">): MeshQuestion => ({
+const get = (path: PathOf<"GET">): PeerRequest => ({
   ...brief,
   method: "GET",
   path,
   isAuthenticated: false,
 });
 
-const post = (path: PathOf<"POST">, body: string): MeshQuestion => ({
+const post = (path: PathOf<"POST">, body: string): PeerRequest => ({
   ...delivery,
   method: "POST",
   path,
   body,
   isAuthenticated: true,
 });
+
+function toMeshRequest(request: PeerRequest, me: Author, nowNs: bigint): MeshRequest {
+  const { method, path, query, body = "", isAuthenticated, headers = [] } = request;
+  const content: [string, string][] = body === "" ? [] : [["content-type", "application/json"]];
+  const proof = isAuthenticated ? signRequest(me, nowNs, { method, path }) : [];
+  return {
+    method,
+    target: query ? `${path}?${query}` : path,
+    headers: new Map([...headers, ...content, ...proof]),
+    body: utf8(body),
+  };
+}
+
+/** Limits the waiting time, also if the transport does not. */
+export const withDeadline = (
+  clock: Pick<Clock, "after">,
+  { deadlineMs }: MeshBounds,
+  sent: ReturnType<MeshSend>,
+): ReturnType<MeshSend> =>
+  new Promise((resolve) => {
+    const cancel = clock.after(deadlineMs, () =>
+      resolve(refuse({ type: "timeout", why: `no answer within ${deadlineMs} ms` })),
+    );
+    void sent
+      .catch(() => refuse({ type: "unreachable" as const, why: "the connection broke" }))
+      .then((outcome) => {
+        cancel();
+        resolve(outcome);
+      });
+  });
 
 const toSyncRequest = (from: string, question: SyncQuestion) => ({
   from,

@@ -7,14 +7,12 @@ import type { MeshHint, MeshHints, MeshTransport } from "../base/ports.ts";
 import { type Neighbour, reachableNeighbours } from "../neighbours/neighbour.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import { createMeshClient, type MeshClientDeps } from "./client.ts";
-import type { PeerRegistry } from "./peers.ts";
 import { createKeyResolver } from "./resolve-key.ts";
 
 export type Mesh = ReturnType<typeof createMesh>;
 
-export interface MeshDeps extends Omit<MeshClientDeps, "send" | "peers"> {
+export interface MeshDeps extends MeshClientDeps {
   readonly transport: MeshTransport;
-  readonly peers: PeerRegistry;
   readonly log: ErrorLog;
   readonly keyring: Pick<Keyring, "keyOf" | "confirm" | "pin">;
   neighbours(): readonly Neighbour[];
@@ -22,19 +20,7 @@ export interface MeshDeps extends Omit<MeshClientDeps, "send" | "peers"> {
 
 export function createMesh(deps: MeshDeps) {
   const { transport, me, clock, keyring, peers } = deps;
-  const client = createMeshClient({
-    ...deps,
-    send: transport.send,
-    peers: {
-      addressesOf: peers.addressesOf,
-      isProven: peers.isProven,
-      removeHint: peers.removeHint,
-      // If this nara itself has no connection, a missing answer says nothing about the peer.
-      countMiss: (name, meshIp) => {
-        if (transport.address() !== "") peers.countMiss(name, meshIp);
-      },
-    },
-  });
+  const client = createMeshClient(deps);
   const hints: MeshHints = transport.hints ?? (async () => []);
   const resolveKey = createKeyResolver({
     me: me.name,

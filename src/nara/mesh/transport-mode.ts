@@ -19,28 +19,20 @@ export type TransportChoice = (typeof transportChoices)[number];
 
 export type TransportMode = Exclude<TransportChoice, "auto">;
 
-export interface Transport {
-  chosen(): TransportChoice;
-  mode(): TransportMode;
-  choose(choice: TransportChoice): void;
-  /** Calls `listener` when the mode has changed, because of another choice or another address. */
-  onChange(listener: () => void): Cancel;
-}
-
-export interface TransportParts {
+interface TransportOptions {
   readonly chosen: TransportChoice;
   /** The address at which others reach this nara; "" for none. */
   address(): string;
   onAddressChange(listener: () => void): Cancel;
 }
 
-export function createTransport(parts: TransportParts, log?: ErrorLog): Transport {
+export function createTransport(options: TransportOptions, log?: ErrorLog) {
   const changes = createListeners<void>(log);
-  let { chosen } = parts;
+  let { chosen } = options;
 
   const mode = (): TransportMode => {
     if (chosen !== "auto") return chosen;
-    return parts.address() === "" ? "mqtt" : "hybrid";
+    return options.address() === "" ? "mqtt" : "hybrid";
   };
 
   let lastMode = mode();
@@ -49,15 +41,16 @@ export function createTransport(parts: TransportParts, log?: ErrorLog): Transpor
     lastMode = mode();
     changes.notify();
   };
-  parts.onAddressChange(notifyIfChanged);
+  options.onAddressChange(notifyIfChanged);
 
   return {
     chosen: () => chosen,
     mode,
-    choose(choice) {
+    choose(choice: TransportChoice): void {
       chosen = choice;
       notifyIfChanged();
     },
+    /** Calls `listener` when the mode has changed, because of another choice or another address. */
     onChange: changes.add,
   };
 }

@@ -14,7 +14,7 @@ import { readReservedKey } from "../store/records.ts";
 import { type Store, tables } from "../store/store.ts";
 
 /** Residents pass no `quota`. */
-export interface NameOwners extends Pick<NameOwnersParts, "metKeyOf"> {
+export interface NameOwners extends Pick<NameOwnersDeps, "metKeyOf"> {
   /** `full` and `failed`: the name is free, but it could not be stored, so it is not granted. */
   claim(nara: NaraKey, quota?: DailyQuota): Promise<"granted" | "another's" | "full" | "failed">;
   /** Extends the reservation, at most once a day. It counts as a new name, so one IP cannot hoard names. */
@@ -25,7 +25,7 @@ export interface NameOwners extends Pick<NameOwnersParts, "metKeyOf"> {
   ownerOf(name: string): Promise<string | undefined>;
 }
 
-export interface NameOwnersParts {
+interface NameOwnersDeps {
   readonly store: Store;
   readonly clock: Pick<Clock, "nowNs">;
   /** The key of a resident, or of a nara that has a tunnel now. It counts more than the store. */
@@ -36,8 +36,8 @@ export interface NameOwnersParts {
   unprovenKeyOf(name: string): Promise<string | undefined>;
 }
 
-export function createNameOwners(parts: NameOwnersParts): NameOwners {
-  const { store, clock, presentKeyOf, metKeyOf } = parts;
+export function createNameOwners(deps: NameOwnersDeps): NameOwners {
+  const { store, clock, presentKeyOf, metKeyOf } = deps;
   const table = store.table(tables.names);
   const writtenOnDay = new LRUCache<string, number>({
     max: limits.server.remembered,
@@ -66,7 +66,7 @@ export function createNameOwners(parts: NameOwnersParts): NameOwners {
   const claim: NameOwners["claim"] = async (nara, quota) => {
     const { name, publicKey } = nara;
     const owner = await provenKeyOf(name);
-    const known = owner ?? (await metKeyOf(name)) ?? (await parts.unprovenKeyOf(name));
+    const known = owner ?? (await metKeyOf(name)) ?? (await deps.unprovenKeyOf(name));
     if ((known ?? publicKey) !== publicKey) return "another's";
     if (owner !== undefined) {
       renew(nara, quota);

@@ -30,7 +30,7 @@ import { directoryFor, watchAnnouncements } from "./directory.ts";
 import { createEgress } from "./egress.ts";
 import { createEgressHint, type EgressList, openInternetOf } from "./egress-policy.ts";
 import { createIngress } from "./ingress.ts";
-import { createNameOwners, type NameOwners } from "./names.ts";
+import { createNameOwners } from "./names.ts";
 import {
   createPresentNaras,
   createRoutes,
@@ -40,7 +40,7 @@ import {
 import { createReadPermits, createResidentMesh } from "./resident-mesh.ts";
 import { startSession } from "./session.ts";
 
-export interface RelayParts extends ServerContext {
+export interface RelayDeps extends ServerContext {
   readonly sources: Sources;
   readonly rules: RequestRules;
   readonly blocklist: Blocklist;
@@ -70,30 +70,18 @@ export interface RelaySettings {
   readonly residents: readonly Guide[];
 }
 
-export interface Relay {
-  /** Returns the handler of WebSockets at `/tunnel`, whose `host` is the `host:port` that the nara has called. */
-  serveTunnels(api: Api, guidesOf: GuidesOf): (connection: Connection, host: string) => void;
-  readonly names: Pick<NameOwners, "claim" | "ownerOf">;
-  /** The resident gets its address soon (`onChange`), and has it until it leaves. */
-  connectResident(resident: NaraInVillage, guidesOf: GuidesOf): MeshTransport & { leave(): void };
-  /** Whether this nara has a tunnel to this server now, or has opened one to another server of the cluster. */
-  hasVisitor(name: string): boolean;
-  /** For `/metrics`. */
-  gauges(): MetricsSample["gauges"];
-  /** Waits a moment for open calls, and then closes all tunnels. */
-  stop(): Promise<void>;
-}
+export type Relay = ReturnType<typeof createRelay>;
 
 const goingAwayText = "the relay is going away";
 /** How long open calls may take when the relay stops. */
 const drainMs = 1000;
 
-export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
-  const { clock, metrics, bus, blocklist, sources, villages } = parts;
+export function createRelay(deps: RelayDeps, settings: RelaySettings) {
+  const { clock, metrics, bus, blocklist, sources, villages } = deps;
   const { addressing, residents } = settings;
   const residentKeys = new Map(residents.map(({ name, publicKey }) => [name, publicKey]));
-  const announced = watchAnnouncements(parts, villages.first, villages.first.chaus.cancel);
-  const addresses = createAddresses(parts, settings, (...call) => routes.fromOutside(...call));
+  const announced = watchAnnouncements(deps, villages.first, villages.first.chaus.cancel);
+  const addresses = createAddresses(deps, settings, (...call) => routes.fromOutside(...call));
   // No nara from outside is in the other villages, so their naras need no port.
   const inside = createHostAddresses(insideDomain, meshPort);
   const addressesIn = (village: number) => (village === firstVillage ? addresses : inside);
@@ -106,26 +94,26 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
   const visitors = () =>
     [...present.byName.values()].filter(({ source }) => source !== sources.residents);
   const names = createNameOwners({
-    ...parts,
+    ...deps,
     presentKeyOf: (name) => residentKeys.get(name) ?? present.byName.get(name)?.publicKey,
     metKeyOf: async (name) =>
-      (await parts.embeddedNaras.provenKeyOf(name)) ?? announced.firstNamed(name)?.publicKey,
-    unprovenKeyOf: async (name) => (await parts.embeddedNaras.lookUp(name))?.publicKey,
+      (await deps.embeddedNaras.provenKeyOf(name)) ?? announced.firstNamed(name)?.publicKey,
+    unprovenKeyOf: async (name) => (await deps.embeddedNaras.lookUp(name))?.publicKey,
   });
   const egress = createEgress({
-    ...parts,
+    ...deps,
     announced,
     allowed: settings.allowEgress,
     localAddressOf: addresses.localAddressOf,
-    hint: createEgressHint(parts.log, addressing),
+    hint: createEgressHint(deps.log, addressing),
     openInternet: openInternetOf(clock, settings),
   });
-  const routes = createRoutes({ ...parts, egress, present, addressesIn });
+  const routes = createRoutes({ ...deps, egress, present, addressesIn });
   const directoryOf = (guidesOf: GuidesOf) => (asker: NaraInVillage) =>
-    directoryFor({ ...parts, present, announced, names, guidesOf }, asker);
-  const activeUsers = parts.store.table(tables.activeUsers);
+    directoryFor({ ...deps, present, announced, names, guidesOf }, asker);
+  const activeUsers = deps.store.table(tables.activeUsers);
   const markActive = (name: string): void => void activeUsers.put(name, new Uint8Array());
-  const sessionDeps = { ...parts, names, present, routes, markActive };
+  const sessionDeps = { ...deps, names, present, routes, markActive };
   const newPermit = createReadPermits();
   let isStopping = false;
 
@@ -133,9 +121,9 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
     for (const { name, publicKey, dismiss } of visitors())
       if (blocklist.hasNara(name, publicKey)) dismiss(closeCode.policy, blocklist.reason);
   });
-  parts.erasures.onChange(() => {
-    announced.forget(parts.erasures);
-    present.forget(parts.erasures);
+  deps.erasures.onChange(() => {
+    announced.forget(deps.erasures);
+    present.forget(deps.erasures);
   });
   // A nara may stay connected for longer than these entries last.
   const renewal = setInterval(() => {
@@ -144,7 +132,8 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
   }, tables.activeUsers.keptMs / 2);
 
   return {
-    serveTunnels: (api, guidesOf) => (connection, host) => {
+    /** Returns the handler of WebSockets at `/tunnel`, whose `host` is the `host:port` that the nara has called. */
+    serveTunnels: (api: Api, guidesOf: GuidesOf) => (connection: Connection, host: string) => {
       // The reason may be a name, or a text of the nara, so it cannot be a label.
       connection.onClose((reason) => reason !== "" && metrics.refuse("a tunnel that was closed"));
       if (isStopping) connection.close(closeCode.goingAway, goingAwayText);
@@ -156,7 +145,11 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
         );
     },
     names,
-    connectResident(resident, guidesOf) {
+    /** The resident gets its address soon (`onChange`), and has it until it leaves. */
+    connectResident(
+      resident: NaraInVillage,
+      guidesOf: GuidesOf,
+    ): MeshTransport & { leave(): void } {
       const source = sources.residents;
       const route = routes.fromNara(resident, source);
       const directory = directoryOf(guidesOf)(resident);
@@ -174,9 +167,11 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
       });
       return { ...mesh.transport, leave: () => void arrived.then(() => leavePresent()) };
     },
-    hasVisitor: (name) =>
+    /** Whether this nara has a tunnel to this server now, or has opened one to another server of the cluster. */
+    hasVisitor: (name: string) =>
       (present.byName.has(name) || present.hasComeElsewhere(name)) && !residentKeys.has(name),
-    gauges: () => ({
+    /** For `/metrics`. */
+    gauges: (): MetricsSample["gauges"] => ({
       tunnels: visitors().length,
       residents: present.byName.size - visitors().length,
       streams: routes.open.calls,
@@ -186,6 +181,7 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
       plaza_heard: announced.isConnected() ? 1 : 0,
       bus_exchanges: routes.open.onBus,
     }),
+    /** Waits a moment for open calls, and then closes all tunnels. */
     async stop() {
       isStopping = true;
       clearInterval(renewal);
@@ -198,7 +194,7 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
 }
 
 function createAddresses(
-  { clock, sources, metrics, rules }: RelayParts,
+  { clock, sources, metrics, rules }: RelayDeps,
   { addressing, host, meshHost }: RelaySettings,
   call: Routes["fromOutside"],
 ): MeshAddresses {

@@ -6,6 +6,7 @@
 
 import pLimit from "p-limit";
 import {
+  createServing,
   toCallResponse,
   toMeshRequest,
   toMeshResult,
@@ -14,8 +15,7 @@ import {
 import { createListeners } from "../../nara/base/listeners.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock, MeshSend, MeshTransport } from "../../nara/base/ports.ts";
-import { withDeadline } from "../../nara/mesh/ask.ts";
-import { createServing } from "../../nara/mesh/serving.ts";
+import { withDeadline } from "../../nara/mesh/client.ts";
 import type { Call } from "../../tunnel/tunnel.ts";
 import { limits } from "../base/limits.ts";
 import type { MemoryHold, Source } from "../entry/sources.ts";

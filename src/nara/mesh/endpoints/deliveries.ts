@@ -26,17 +26,17 @@ import {
   costOfReadingAndSending,
 } from "./work-budget.ts";
 
+function forbidden(deps: EndpointDeps, reason: DropReason, text: string) {
+  deps.countDrop(reason);
+  return textAnswer(403, text);
+}
+
 /**
  * `/gossip/zine`: exchanges zines. The sender must have signed its zine within the last minutes,
  * and each event in it is verified (docs/reference/protocol/events-and-ledger.md §7).
  */
 export function gossipZineEndpoint(deps: EndpointDeps): Endpoint {
   const { me, keyPair, clock, intake, workBudget } = deps;
-
-  const refused = (reason: DropReason, text: string) => {
-    deps.countDrop(reason);
-    return textAnswer(403, text);
-  };
 
   return {
     path: "/gossip/zine",
@@ -61,8 +61,8 @@ export function gossipZineEndpoint(deps: EndpointDeps): Endpoint {
         return notTheSender();
       }
       if (!(await verifyListAndConfirmName(deps, zine.from, (key) => zineClaim(zine, key))))
-        return refused("invalid_signature", "Invalid signature");
-      if (!verdict.ok) return refused(verdict.refusal, "Zine is not of now");
+        return forbidden(deps, "invalid_signature", "Invalid signature");
+      if (!verdict.ok) return forbidden(deps, verdict.refusal, "Zine is not of now");
       const arrivals = zine.events.filter(
         (event) => bringsKey(event) && intake.whyNotWanted(event) === undefined,
       );
@@ -109,11 +109,6 @@ const wrongSignatureReasons: ReadonlySet<DropReason> = new Set([
 export function dmEndpoint(deps: EndpointDeps): Endpoint {
   const { me, keyring, intake, countDrop } = deps;
 
-  const refused = (reason: DropReason, text: string) => {
-    countDrop(reason);
-    return textAnswer(403, text);
-  };
-
   return {
     path: "/dm",
     isAuthenticated: true,
@@ -129,9 +124,10 @@ export function dmEndpoint(deps: EndpointDeps): Endpoint {
         countDrop("unsigned");
         return textAnswer(400, "Unsigned event rejected");
       }
-      if (keyring.keyOf(emitter) === undefined) return refused("unknown_sender", "Unknown emitter");
+      if (keyring.keyOf(emitter) === undefined)
+        return forbidden(deps, "unknown_sender", "Unknown emitter");
       const event = fromWire(wire.value);
-      if (!event.ok) return refused(event.refusal, "Invalid signature");
+      if (!event.ok) return forbidden(deps, event.refusal, "Invalid signature");
       let isProven = false;
       const addToLedger = intake.begin(event.value, { path: "direct" }, () => {
         isProven = true;
@@ -139,7 +135,7 @@ export function dmEndpoint(deps: EndpointDeps): Endpoint {
       });
       const refusal = (await addToLedger())?.reason;
       if (refusal !== undefined && wrongSignatureReasons.has(refusal)) {
-        return refused(refusal, "Invalid signature");
+        return forbidden(deps, refusal, "Invalid signature");
       }
       if (refusal !== undefined) countDrop(refusal);
       if (isProven && emitter !== sender) return notTheSender();

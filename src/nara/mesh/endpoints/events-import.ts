@@ -167,7 +167,7 @@ export interface ImportRequest extends EventList {
  */
 export const importBatchSize = 2000;
 /** A request is valid from five minutes before until five minutes after its time. */
-export const importWindowNs = 300_000_000_000n;
+const importWindowNs = 300_000_000_000n;
 
 /** Reads the first value in a text. Anything may follow, as in the reference. */
 export function* readImportRequest(source: string): InSteps<Outcome<ImportRequest, JsonRefusal>> {
@@ -220,7 +220,7 @@ export function quickImportClaim(
 const idLength = 32;
 
 /** How long ago it was signed; negative for times in the future. */
-export const importAgeNs = ({ atS }: Pick<ImportRequest, "atS">, nowNs: bigint): bigint =>
+const importAgeNs = ({ atS }: Pick<ImportRequest, "atS">, nowNs: bigint): bigint =>
   nowNs - nsOfS(atS);
 
 const headOf = (atS: bigint): string => `${atS}:`;

@@ -57,7 +57,7 @@ const maxOpinions = 200;
  * `/clout`: what this nara thinks of others. A page asks its guides, so that it can show how others see it
  * (docs/explanation/layout.md, Clout). The reference has no such request.
  */
-export const cloutEndpoint = ({ clock, clout }: EndpointDeps): Endpoint => ({
+const cloutEndpoint = ({ clock, clout }: EndpointDeps): Endpoint => ({
   path: "/clout",
   isAuthenticated: true,
   onlyReads: true,

@@ -27,9 +27,12 @@ test("a relay forwards all requests that naras send to each other", async () => 
   const peers = createPeerRegistry();
   peers.setProven("bob", "100.64.0.2");
   const client = createMeshClient({
-    send: async (_, { method, target }) => {
-      sent.push(`${method} ${target}`);
-      return refuse({ type: "timeout", why: "this test only looks at the request" });
+    transport: {
+      address: () => "100.64.0.1",
+      send: async (_, { method, target }) => {
+        sent.push(`${method} ${target}`);
+        return refuse({ type: "timeout", why: "this test only looks at the request" });
+      },
     },
     me: alice,
     keyring: nara.keyring,

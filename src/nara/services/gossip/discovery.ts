@@ -4,13 +4,12 @@
  * exchanges a zine with each nara that answers with the expected key, and then knows it.
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §1, Discovery; docs/reference/differences.md, HTTP between naras)
  */
-
 import type { Outcome } from "../../base/outcome.ts";
 import type { MeshHint } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
 import { seen } from "../../events/presence.ts";
 import { isValidPeerName } from "../../identity/names.ts";
-import type { AskRefusal } from "../../mesh/ask.ts";
+import type { AskRefusal } from "../../mesh/client.ts";
 import { canCall, isOnline } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 

@@ -15,7 +15,7 @@ import { accept, type Outcome } from "../../base/outcome.ts";
 import { shuffled } from "../../base/random.ts";
 import { isTrustedTier } from "../../base/tiers.ts";
 import { isEvidence, social } from "../../events/social.ts";
-import type { AskRefusal } from "../../mesh/ask.ts";
+import type { AskRefusal } from "../../mesh/client.ts";
 import type { ZineExchange } from "../../mesh/endpoints/endpoint.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";
 import { newspaperIntervalS } from "../../neighbours/buzz.ts";

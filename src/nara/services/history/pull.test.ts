@@ -1,8 +1,7 @@
 import { expect, test } from "vitest";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { newSyncEvent, type SyncEvent } from "../../events/sync-event.ts";
-import type { AskRefusal } from "../../mesh/ask.ts";
-import type { SyncQuestion } from "../../mesh/client.ts";
+import type { AskRefusal, SyncQuestion } from "../../mesh/client.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { SyncResponse } from "../../sync/sync-response.ts";
 import { createVirtualClock } from "../../testing/virtual-clock.ts";

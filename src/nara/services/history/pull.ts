@@ -10,12 +10,12 @@
  * - Lists enter the ledger one after the other. Peers send mostly the same events, and a known event is not
  *   verified again.
  */
+
 import pLimit from "p-limit";
 import type { DropReason } from "../../base/drops.ts";
 import { maxSyncEvents } from "../../base/limits.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
-import { isOverloaded } from "../../mesh/ask.ts";
-import type { SyncQuestion } from "../../mesh/client.ts";
+import { isOverloaded, type SyncQuestion } from "../../mesh/client.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { cursorAfter, type SyncResponse } from "../../sync/sync-response.ts";
 import type { IntakeResult } from "../../trust/intake.ts";

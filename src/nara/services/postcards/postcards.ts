@@ -25,7 +25,7 @@ import { decodeBase64 } from "../../codec/base64.ts";
 import { cleanText, whyInvalidMessage } from "../../codec/written-text.ts";
 import { type Stamp, stamps } from "../../events/gestures.ts";
 import { social } from "../../events/social.ts";
-import type { AskRefusal } from "../../mesh/ask.ts";
+import type { AskRefusal } from "../../mesh/client.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
 import { canCall, isExpectedToStayOnline } from "../../neighbours/neighbour.ts";
 import { builtInService, type ServiceContext } from "../../runtime/service.ts";
