@@ -1,4 +1,4 @@
-/** What a light client says on the plaza, at the times of services/presence/announcer.ts and howdy-sender.ts. */
+/** What a light client says on the plaza, at the times of services/presence/announcer.ts and howdy-responder.ts. */
 import type { Cancel } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
