@@ -4,11 +4,11 @@
  */
 import { expect, test } from "vitest";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
-import { newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import type { PlazaTraffic } from "../../src/nara/testing/in-memory-plaza.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { createNetwork, onlineStates, seedOf } from "../support/network.ts";
+import { createNetwork, onlineStates } from "../support/network.ts";
 import { openTab } from "../support/tab.ts";
 
 const crypto = createSimulatedCrypto();
@@ -193,8 +193,8 @@ test("a backfill gets no line in the timeline, but a restart does", async () => 
       ...{ start_time: clock.nowNs() / 1_000_000_000n - 60n, ...fields },
     }),
   );
-  const bobsKeys = crypto.keyPair(seedOf("bob of the seed"));
-  await alice.remember(reports.map((report) => signSyncEvent(report, "bob", bobsKeys)));
+  // Unsigned, as the reference sends them.
+  await alice.remember(reports);
   await clock.pass({ seconds: 1 });
   const shown = alice.view().timeline.filter(({ id }) => reports.some((it) => it.id === id));
   expect(shown.map(({ about }) => about)).toEqual(["dave"]);
