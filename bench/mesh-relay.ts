@@ -58,11 +58,13 @@ export async function reportRelay(isSmall: boolean): Promise<void> {
     await reportDelay(addresses[0] ?? "", direct, steadyRequests);
     await reportThroughput(addresses, socket, fastRequests);
     for (const nara of naras) nara.stop();
-    await reportUnreadResponses(relay);
     await reportIdleTunnels(relay, idleTunnels);
   } finally {
     await Promise.all([relay.stop(), direct.stop(), socket.stop()]);
   }
+  // A new process, because memory that is still being released would distort the figure.
+  const freshRelay = await startProcess("relay", isSmall);
+  await reportUnreadResponses(freshRelay).finally(freshRelay.stop);
 }
 
 /** Runs the server in its own process. */
