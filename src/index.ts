@@ -100,9 +100,8 @@ export async function createNara<Own extends Service = never>(
     start: nara.start,
     view: nara.view,
     watch: (part, listener) =>
-      nara.watch((changes) => {
-        if (changes[part] !== undefined) listener(nara.view()[part]);
-      }),
+      // Returning the result lets the runtime log the rejection of an async listener.
+      nara.watch((changes) => changes[part] !== undefined && listener(nara.view()[part])),
     soul: identity.soulText,
     stop: () => nara.stop().finally(connection.mesh.stop),
   };
