@@ -112,7 +112,7 @@ const withoutIds = (mix: EventMix): EventMix => ({
  */
 const pagesPerTurn = 5;
 /**
- * A nara that starts fetches pages from several neighbours in parallel (services/recovery/plan.ts).
+ * A nara that starts fetches pages from several neighbours in parallel (services/history/pull.ts).
  */
 const parallelPages = 2;
 

@@ -107,15 +107,15 @@ export function startLightPresence(nara: LightNara): PlazaConnection {
     clientId: me.name,
     filters: [...eventFilters, howdyTopic, newspaperFilter, peerTopic(me.name)],
     onFrame: (frame) => village().hear(listener, frame),
-    onOpen() {
-      village().listeners.add(listener);
-      if (hasGreeted) for (const delayMs of [0, 1500]) nara.after(delayMs, sendEvidence);
-      const leastMs = hasGreeted ? 3000 : 0;
-      nara.after(leastMs + random.fraction() * (5000 - leastMs), sendHeyThere);
-    },
-    onState: () => village().listeners.delete(listener),
     onSubscribeRefused: (filter) => console.error(`The plaza refuses ${filter}.`),
   });
+  plaza.onOpen(() => {
+    village().listeners.add(listener);
+    if (hasGreeted) for (const delayMs of [0, 1500]) nara.after(delayMs, sendEvidence);
+    const leastMs = hasGreeted ? 3000 : 0;
+    nara.after(leastMs + random.fraction() * (5000 - leastMs), sendHeyThere);
+  });
+  plaza.onChange(() => village().listeners.delete(listener));
   mesh.onChange(leaveChau);
   plaza.start();
   return plaza;

@@ -40,13 +40,13 @@ export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<L
     airmail: createAirmail(me.keyPair, createVault(soul.seed, random), crypto),
     neighbours: () => [],
     answer() {},
-    countDrop: log.warn,
     viewChanged() {},
   } satisfies Partial<ServiceContext>;
   // The services use the ledger only to tell whether a friend is in this village.
   const context = {
     ...members,
     identity: { soul },
+    drops: { count: log.warn },
     keyring: { keyOf: (name: string) => neighbour(name)?.publicKey },
     lives: { lifeOf: () => ({ online: "ONLINE" }) },
   } as unknown as ServiceContext;

@@ -3,9 +3,12 @@
 import { expect, test } from "vitest";
 import { createNetwork, onlineStates } from "../../tests/support/network.ts";
 import { createListeners } from "./base/listeners.ts";
+import { accept, refuse } from "./base/outcome.ts";
+import { english } from "./base/texts.ts";
 import type { Nara } from "./nara.ts";
 import { createNaraWebApi } from "./nara-web-api.ts";
 import { builtInService, type ServiceContext } from "./runtime/service.ts";
+import { command } from "./runtime/service-api.ts";
 import { createSimulatedCrypto } from "./testing/simulated-crypto.ts";
 
 const crypto = createSimulatedCrypto();
@@ -102,4 +105,45 @@ test("after stop, no timer of the nara remains or can be set", async () => {
   context.after(1, () => fired.push("service"));
   await clock.pass({ minutes: 5 });
   expect(fired).toEqual([]);
+});
+
+const stopped = refuse(english.refusals.stopped);
+
+test("after stop, commands are refused unless they only read", async () => {
+  const { clock, alice } = await startWithContext();
+  await Promise.all([alice.stop(), clock.pass({ seconds: 10 })]);
+  expect(await alice.writeNote("too late")).toEqual(stopped);
+  expect(await alice.sendPostcard("too late")).toEqual(stopped);
+  expect(await alice.readNote()).toEqual(accept({ note: undefined, earlier: undefined }));
+});
+
+test("a command that is still running at stop is refused", async () => {
+  const endless = builtInService({
+    name: "endless",
+    setup: () => ({
+      commands: {
+        wait: command({ takes: [], sends: false, run: () => new Promise<never>(() => {}) }),
+      },
+    }),
+  });
+  const { clock, join } = createNetwork({ crypto });
+  const alice = join("alice", { extraServices: [endless] });
+  await clock.pass({ seconds: 1 });
+  const result = alice.runtime.commands.get("wait")?.run([]);
+  await Promise.all([alice.stop(), clock.pass({ seconds: 10 })]);
+  expect(await result).toEqual(stopped);
+});
+
+test("a view that throws is logged, and the views of other services still arrive", async () => {
+  const broken = builtInService({
+    name: "broken",
+    setup: (nara) => ({ views: { broken: fail }, patch: () => nara.patchView(fail) }),
+  });
+  const { join, errors } = createNetwork({ crypto });
+  const alice = join("alice", { extraServices: [broken] });
+  expect(alice.view().me.name).toBe("alice");
+  alice.watch(() => {});
+  alice.runtime.apiOf(broken).patch();
+  expect(errors).toHaveLength(2);
+  expect(JSON.stringify(errors[0])).toContain("A view of broken failed");
 });

@@ -396,3 +396,18 @@ test("after a change of the language, earlier lines, the search and refusals are
   ]);
   expect(await alice.tease("zoe")).toEqual({ ok: false, refusal: spanish.refusals.notMet("zoe") });
 });
+
+test("flushing the view sends what commands and settings have changed, without waiting", async () => {
+  const { clock, join } = createNetwork({ crypto });
+  const alice = join("alice");
+  await clock.pass({ seconds: 1 });
+  let shown = alice.view();
+  alice.watch((delta) => (shown = withDelta(shown, delta)));
+  await alice.setPreferences({ stealth: true });
+  await alice.setSyncEnabled(false);
+  alice.setMemory(memoryProfile("medium"));
+  alice.flushView();
+  const { preferences, sync, memory, stash } = alice.view();
+  expect(shown).toMatchObject({ preferences, sync, memory, stash });
+  expect(memory.mode).toBe("medium");
+});

@@ -13,7 +13,6 @@ import { withKnownId } from "./events/sync-event.ts";
 import type { MemoryProfile } from "./identity/host.ts";
 import type { Identity } from "./identity/identity.ts";
 import { createVault } from "./identity/seal.ts";
-import { trimInSteps } from "./ledger/ledger.ts";
 import type { CreateEndpoint } from "./mesh/endpoints/endpoint.ts";
 import { createNaraRequests, type WebApiFactory } from "./nara-requests.ts";
 import type { Neighbour } from "./neighbours/neighbour.ts";
@@ -26,9 +25,7 @@ import { connectivityService } from "./services/connectivity.ts";
 import { historyService } from "./services/history/history.ts";
 import { ownCloutService } from "./services/own-clout/own-clout.ts";
 import { presenceService } from "./services/presence/presence.ts";
-import { recallService } from "./services/recall/recall.ts";
 import { listServices, type ServiceCommands } from "./services/service-list.ts";
-import { stashService } from "./services/stash/stash.ts";
 import type { MemoryOwner } from "./sync/dump.ts";
 import { liveViewsService } from "./view/live-views.ts";
 import { timelineService } from "./view/timeline.ts";
@@ -79,7 +76,10 @@ export interface Nara extends MemoryOwner, ServiceCommands {
   neighbour(name: string): Neighbour | undefined;
   /** All known naras, in the order in which they became known. */
   neighbours(): readonly Neighbour[];
-  /** Says chau before it returns, and then leaves the plaza. Afterwards no timer remains. */
+  /**
+   * Says chau before it returns, and then leaves the plaza. Afterwards no timer remains,
+   * and commands are refused unless they only read. Those that are still running are refused too.
+   */
   stop(): Promise<void>;
   /** For a nara that goes on elsewhere, or immediately again. Others notice nothing. */
   stopWithoutChau(): Promise<void>;
@@ -94,6 +94,8 @@ export interface Nara extends MemoryOwner, ServiceCommands {
   me(): MeView;
   /** Calls `listener` with each change of the view. Call `view()` at the same moment. Exceptions are logged. */
   watch(listener: (delta: NaraViewDelta) => void): Cancel;
+  /** Sends throttled changes of the view to the listeners now. */
+  flushView(): void;
 }
 
 export function createNara(options: NaraDeps): Nara {
@@ -116,7 +118,6 @@ export function createNara(options: NaraDeps): Nara {
     texts,
     services: listServices([timelineService, liveViewsService, ...(options.extraServices ?? [])]),
   });
-  const { ledger } = runtime;
   const presence = runtime.apiOf(presenceService);
   const connectivity = runtime.apiOf(connectivityService);
   const feed = createViewFeed(runtime, clock, log);
@@ -145,13 +146,7 @@ export function createNara(options: NaraDeps): Nara {
   const nara: Omit<Nara, keyof ServiceCommands> = {
     name: identity.name,
     runtime,
-    setMemory(memory) {
-      settings.memory = memory;
-      ledger.setCapacity(memory.maxEvents);
-      trimInSteps(ledger, ports.clock);
-      feed.sendViews(recallService);
-      feed.sendViews(stashService);
-    },
+    setMemory: settings.setMemory,
     setTransport: connectivity.chooseTransport,
     setWebApi,
     start() {
@@ -179,7 +174,9 @@ export function createNara(options: NaraDeps): Nara {
     view: feed.view,
     me: runtime.apiOf(liveViewsService).views.me,
     watch: feed.watch,
-    memories: () => ledger.events().map((event) => withKnownId(event, runtime.keyring.idOf)),
+    flushView: feed.flush,
+    memories: () =>
+      runtime.ledger.events().map((event) => withKnownId(event, runtime.keyring.idOf)),
     remember: (events) => runtime.intake.take(events, { path: "import", from: identity.name }),
   };
   return joinTables([asMethods(runtime.commands)], nara) as Nara;

@@ -10,7 +10,6 @@ import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { createVault } from "../../src/nara/identity/seal.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
-import { builtInService } from "../../src/nara/runtime/service.ts";
 import { stashRequest, stashResponse, stashStore } from "../../src/nara/services/stash/messages.ts";
 import { notePlaintext, readNote } from "../../src/nara/services/stash/note.ts";
 import { stashService } from "../../src/nara/services/stash/stash.ts";
@@ -22,20 +21,11 @@ import { createNetwork, seedOf } from "../support/network.ts";
 const crypto = createNobleCrypto();
 const vaultOf = (seed: string) => createVault(seedOf(seed), createSeededRandom(1));
 
-/** The stash on the mock runtime, with a service that listens to its recoveries. */
+/** The stash on the mock runtime. */
 function createScene() {
-  const recovered: number[] = [];
   const vault = vaultOf("alice of the seed");
-  const listener = builtInService({
-    name: "presence",
-    needs: { stash: stashService },
-    setup(_nara, { stash }) {
-      stash.onRecovered((count) => recovered.push(count));
-      return {};
-    },
-  });
-  const mock = createMockRuntime({ services: [stashService, listener], crypto, vault });
-  return { stash: mock.runtime.apiOf(stashService), mock, recovered, vault };
+  const mock = createMockRuntime({ services: [stashService], crypto, vault });
+  return { stash: mock.runtime.apiOf(stashService), mock, vault };
 }
 
 const storePayloadOf = (owner: MockPeer, text = "sealed") => ({
@@ -157,41 +147,14 @@ describe("3. Service logic and implementation", () => {
 });
 
 describe("4. Local message passing", () => {
-  test("stash:recovered tells other services that the state is back, with the count", async () => {
-    const { mock, recovered, vault } = createScene();
-    const sealed = vault.seal(notePlaintext({ text: "mine", savedAtMs: 9 }, mock.me.id));
-    await mock.deliver(mock.peer("bob"), stashResponse, responsePayload(mock.me, sealed));
-    await mock.deliver(mock.peer("carol"), stashResponse, responsePayload(mock.me, sealed));
-    expect(recovered).toEqual([1, 2]);
-  });
-
-  test("stash:recovered is not sent to other naras", async () => {
-    const { mock, recovered, vault } = createScene();
+  test("a note that comes back is recovered, and other naras are not told", async () => {
+    const { stash, mock, vault } = createScene();
     const sealed = vault.seal(notePlaintext({ text: "mine", savedAtMs: 9 }, mock.me.id));
     await mock.deliver(mock.peer("bob"), stashResponse, responsePayload(mock.me, sealed));
     await mock.clock.advance(10_000);
-    expect(recovered).toEqual([1]);
+    expect(stash.note()?.text).toBe("mine");
     expect(mock.sent.map(({ text }) => text)).toEqual([]);
     expect(mock.plaza.traffic).toEqual([]);
-  });
-
-  test("other services listen to it, and the stash does not know them", async () => {
-    const vault = vaultOf("alice of the seed");
-    const heard: string[] = [];
-    const listeners = ["presence", "anything"].map((name) =>
-      builtInService({
-        name,
-        needs: { stash: stashService },
-        setup(_nara, { stash }) {
-          stash.onRecovered(() => heard.push(name));
-          return {};
-        },
-      }),
-    );
-    const mock = createMockRuntime({ services: [stashService, ...listeners], crypto, vault });
-    const sealed = vault.seal(notePlaintext({ text: "mine", savedAtMs: 9 }, mock.me.id));
-    await mock.deliver(mock.peer("bob"), stashResponse, responsePayload(mock.me, sealed));
-    expect(heard).toEqual(["presence", "anything"]);
   });
 });
 
@@ -236,11 +199,10 @@ describe("6. Testing the service", () => {
 });
 
 describe("7. Failure modes", () => {
-  test("a stash that cannot be decrypted is logged as an error and recovered with count 0", async () => {
-    const { stash, mock, recovered } = createScene();
+  test("a stash that cannot be decrypted is logged as an error", async () => {
+    const { stash, mock } = createScene();
     const sealed = vaultOf("somebody else").seal(utf8("text"));
     await mock.deliver(mock.peer("bob"), stashResponse, responsePayload(mock.me, sealed));
-    expect(recovered).toEqual([0]);
     expect(stash.note()).toBeUndefined();
     expect(mock.log).toContainEqual({
       ...{ level: "error", service: "stash" },
@@ -249,13 +211,13 @@ describe("7. Failure modes", () => {
   });
 
   test("a malformed response is dropped before any handler", async () => {
-    const { mock, recovered, vault } = createScene();
+    const { stash, mock, vault } = createScene();
     const sealed = vault.seal(notePlaintext({ text: "mine", savedAtMs: 9 }, mock.me.id));
     const text = mock.peer("bob").say(stashResponse, responsePayload(mock.me, sealed));
     for (const broken of [text.slice(0, -1), text.replace('"found":true', '"found":1')]) {
       expect((await mock.runtime.receiveFromPeer(broken)).type).toBe("dropped");
     }
-    expect(recovered).toEqual([]);
+    expect(stash.note()).toBeUndefined();
   });
 });
 
@@ -271,13 +233,6 @@ describe("8. Test oracle", () => {
       ...{ kind: "stash:ack", to_id: bob.id, in_reply_to: JSON.parse(text).id },
       payload: { owner_id: bob.id, success: true },
     });
-  });
-
-  test("a stash:recovered message triggers every service that listens to it", async () => {
-    const { mock, recovered, vault } = createScene();
-    const sealed = vault.seal(notePlaintext({ text: "mine", savedAtMs: 9 }, mock.me.id));
-    await mock.deliver(mock.peer("bob"), stashResponse, responsePayload(mock.me, sealed));
-    expect(recovered).toEqual([1]);
   });
 
   test("decrypting a stash with a different nara id fails", () => {

@@ -42,8 +42,6 @@ type PersonalityTuple = readonly [number, number, number];
 interface RunOp {
   readonly op: "run";
   readonly failed?: boolean;
-  readonly handled?: readonly string[];
-  readonly resets?: number;
 }
 
 type OnlineOp =
@@ -110,12 +108,7 @@ interface CloutVector extends LedgerVector {
 
 interface FrameworkVector extends LedgerVector {
   readonly now: string;
-  readonly ops: readonly (
-    | LedgerOp
-    | (RunOp & { readonly handled: readonly string[]; readonly resets: number })
-    | { readonly op: "reset" }
-    | { readonly op: "fail" }
-  )[];
+  readonly ops: readonly (LedgerOp | RunOp | { readonly op: "reset" } | { readonly op: "fail" })[];
 }
 
 const personalityOf = ([agreeableness, sociability, chill]: PersonalityTuple): Personality => ({
@@ -326,7 +319,9 @@ function ledgerAfter(
 ): ReferenceLedger {
   const ledger = createReferenceLedger(vector);
   for (const op of vector.ops) if (op.op !== "run") ledger.apply(op);
-  expect(new Set(ledger.events().map(({ id }) => id))).toEqual(new Set(vector.stored));
+  const stored = new Set(vector.stored);
+  if (!ledger.events().every(({ id }) => stored.has(id)))
+    throw new Error("Wrong input: the vector has other events");
   return ledger;
 }
 
@@ -426,16 +421,9 @@ function checkVotes({ votes, coin, result }: TrendVoteVector): void {
 function checkFramework(vector: FrameworkVector): void {
   const ledger = createReferenceLedger(vector);
   const projections = createProjections(ledger, someGiver);
-  let handled = new Set<string>();
-  let resets = 0;
   for (const op of vector.ops) {
     if (op.op === "run") {
-      if (op.resets > resets) handled = new Set();
-      resets = op.resets;
-      for (const id of op.handled) handled.add(id);
       if (op.failed === true) continue;
-      const held = ledger.events();
-      expect(new Set(held.map(({ id }) => id))).toEqual(handled);
       const replayed = createProjections(ledger, someGiver);
       expect(beliefsOf(projections, vector.now)).toEqual(beliefsOf(replayed, vector.now));
     } else if (op.op === "add" || op.op === "remove" || op.op === "prune") ledger.apply(op);

@@ -1,9 +1,11 @@
 /**
- * The events in the reference's ledger after each operation of a vector
- * (docs/reference/protocol/events-and-ledger.md §5), for the tests of projections. The results of additions
- * are taken from the vector. The number of events is compared with it.
+ * Prepares inputs for the tests of projections: the events in the reference's ledger after each operation
+ * of a vector (docs/reference/protocol/events-and-ledger.md §5). The vectors do not list them, so this file
+ * imitates the reference's pruning and compaction, which differ from ours.
+ *
+ * It may only prepare inputs. No test asserts anything about it: verdicts must come from production code.
+ * It throws if it departs from the vector, because the inputs would then be wrong.
  */
-import { expect } from "vitest";
 import {
   actorOf,
   decodeSyncEvent,
@@ -73,7 +75,8 @@ export function createReferenceLedger({ capacity, events: texts }: LedgerVector)
       else {
         forget(events.filter((event) => [...mentionsOf(event), event.emitter].includes(op.name)));
       }
-      expect(events.length).toBe(op.n);
+      if (events.length !== op.n)
+        throw new Error(`Wrong input: ${events.length} of ${op.n} events`);
     },
     events: () => events,
     about: (name) => events.filter((event) => [actorOf(event), targetOf(event)].includes(name)),

@@ -328,7 +328,6 @@ function mineAmong(nara: ServiceContext, friendCount: number): OwnNote {
     confidantClient: willing,
     candidates: () => friends(friendCount),
     askPlaza: () => {},
-    onRecovered: () => {},
     onChange: () => {},
   });
   mine.connectionChanged();

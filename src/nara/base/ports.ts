@@ -250,7 +250,7 @@ export interface MeshFailure {
 }
 
 /**
- * Sends one request to a base URL (address.ts, `meshUrl`) and resolves with the response. It does
+ * Sends one request to a base URL (`meshUrl` in mesh/wire/protocol.ts) and resolves with the response. It does
  * not follow redirects. Never rejects.
  */
 export type MeshSend = (
@@ -323,11 +323,11 @@ export interface MeshTransport {
    * memory with no others.
    *
    * The host takes the read permit back in the first turn of the event loop after `ask` has ended in
-   * which no promise of `keepMemoryUntil` is pending. So a service must pass the events to `nara.take`
-   * without waiting for a timer or a peer. It may only wait for an earlier `nara.take`.
+   * which no promise of `keepMemoryUntil` is pending. So a service must pass the events to `nara.intake.take`
+   * without waiting for a timer or a peer. It may only wait for an earlier `nara.intake.take`.
    */
   readonly askForList?: <Value>(ask: (question: ListQuestion) => Promise<Value>) => Promise<Value>;
-  /** The nara calls it for each `nara.take`, which verifies events. Absent like `askForList`. */
+  /** The nara calls it for each `nara.intake.take`, which verifies events. Absent like `askForList`. */
   readonly keepMemoryUntil?: (taken: Promise<unknown>) => void;
   /** Passes requests of peers to `handler`, also several at the same time, until cancelled. */
   serve(handler: MeshHandler): () => void;

@@ -9,8 +9,6 @@ import type { Cancel } from "../base/ports.ts";
 import { backoffMs } from "../base/retry.ts";
 import type { ServiceContext } from "./service.ts";
 
-export type BackgroundTask = ReturnType<typeof createBackgroundTask>;
-
 const backoff = { firstMs: 1000, maxMs: 30_000 };
 
 /**

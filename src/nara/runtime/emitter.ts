@@ -215,7 +215,6 @@ interface Pending {
 
 export function createCalls(clock: Pick<Clock, "after">) {
   const pending = new Map<string, Pending>();
-  let hasStopped = false;
 
   const settle = (id: string, outcome: CallOutcome): void => {
     const call = pending.get(id);
@@ -229,7 +228,6 @@ export function createCalls(clock: Pick<Clock, "after">) {
     /** Waits for an answer of this kind to the call `id`. Must be called before the message is sent. */
     expect: (id: string, kind: string, timeoutMs: number) =>
       new Promise<CallOutcome>((resolve) => {
-        if (hasStopped) return resolve(refuse({ type: "stopped" }));
         const stopTimer = clock.after(timeoutMs, () => settle(id, refuse({ type: "timed-out" })));
         pending.set(id, { kind, settle: resolve, stopTimer });
       }),
@@ -241,9 +239,8 @@ export function createCalls(clock: Pick<Clock, "after">) {
       return true;
     },
     cancel: (id: string, refusal: CallRefusal) => settle(id, refuse(refusal)),
-    /** Ends all calls, and later ones at once, because their timeouts would never fire. */
+    /** Ends all calls that wait for an answer. */
     cancelAll() {
-      hasStopped = true;
       for (const id of [...pending.keys()]) settle(id, refuse({ type: "stopped" }));
     },
   };

@@ -8,7 +8,7 @@ import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import type { Cancel, Ports } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { namesIn, type SyncEvent } from "../events/sync-event.ts";
-import { createLedger } from "../ledger/ledger.ts";
+import { createLedger, trimInSteps } from "../ledger/ledger.ts";
 import { evidencePeriodMs, provenOnlineMs } from "../life/fold.ts";
 import { createListening } from "../life/listening.ts";
 import { createLives } from "../life/lives.ts";
@@ -27,7 +27,7 @@ export interface MemoryDeps {
   readonly ports: Pick<Ports, "clock" | "mesh" | "erasures">;
   /** The soul and personality of this nara. They decide its opinions and which events it keeps. */
   readonly identity: CloutGiver;
-  readonly settings: Pick<NaraSettings, "memory" | "transport">;
+  readonly settings: Pick<NaraSettings, "memory" | "onMemoryChange" | "transport">;
 }
 
 /** The longest silence that still counts as online. */
@@ -53,6 +53,10 @@ export function createMemory({ me, ports, identity, settings }: MemoryDeps, log:
     isKnown: (name) => keyring.keyOf(name) !== undefined,
     tierOf,
     log,
+  });
+  settings.onMemoryChange(({ maxEvents }) => {
+    ledger.setCapacity(maxEvents);
+    trimInSteps(ledger, clock);
   });
   const peers = createPeerRegistry(tierOf);
   const neighbourStore = createNeighbourStore();

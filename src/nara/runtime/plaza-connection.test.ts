@@ -4,8 +4,7 @@ import { utf8 } from "../codec/utf8.ts";
 import { createInMemoryPlaza } from "../testing/in-memory-plaza.ts";
 import { createSeededRandom } from "../testing/seeded-random.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
-import type { PlazaView } from "./plaza-connection.ts";
-import { createPlazaConnection } from "./plaza-connection.ts";
+import { createPlazaConnection, type PlazaView } from "./plaza-connection.ts";
 
 function alice(filters: readonly string[] = ["nara/plaza/howdy", "nara/newspaper/#"]) {
   const clock = createVirtualClock();
@@ -21,12 +20,10 @@ function alice(filters: readonly string[] = ["nara/plaza/howdy", "nara/newspaper
     clientId: "alice",
     filters,
     onFrame: (frame) => void frames.push(frame),
-    onOpen: () => {
-      opened += 1;
-    },
-    onState: (state) => void states.push(state),
     onSubscribeRefused: (filter) => void refused.push(filter),
   });
+  connection.onOpen(() => opened++);
+  connection.onChange((state) => states.push(state));
   return { clock, broker, connection, states, frames, refused, opened: () => opened };
 }
 

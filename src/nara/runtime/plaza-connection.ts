@@ -3,6 +3,7 @@
  * 5 to 34 s and connects again, without end. (docs/reference/protocol/presence-and-life.md §1; seed
  * plaza-mqtt, "MQTT Reconnect Loop")
  */
+import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import { msOf } from "../base/nanoseconds.ts";
 import type {
   Cancel,
@@ -41,9 +42,7 @@ export interface PlazaConnectionDeps {
   readonly clientId: string;
   readonly filters: readonly string[];
   onFrame(frame: PlazaFrame): void;
-  /** Called each time the plaza opens, when all subscriptions have succeeded or were given up. */
-  onOpen(): void;
-  onState(state: PlazaView): void;
+  readonly log?: ErrorLog;
   onSubscribeRefused(filter: string): void;
 }
 
@@ -60,10 +59,13 @@ export function createPlazaConnection(deps: PlazaConnectionDeps) {
   /** Increased with each connection, so that timers and callbacks of an old one can be ignored. */
   let generation = 0;
 
+  const openings = createListeners<void>(deps.log);
+  const changes = createListeners<PlazaView>(deps.log);
+
   const wallMs = (): number => msOf(clock.nowNs());
   const setState = (next: PlazaView): void => {
     state = next;
-    deps.onState(next);
+    changes.notify(next);
   };
 
   const subscribe = async (
@@ -94,7 +96,7 @@ export function createPlazaConnection(deps: PlazaConnectionDeps) {
       attempt = 0;
       lostAtMs = undefined;
       setState({ state: "open", address, sinceMs: wallMs() });
-      deps.onOpen();
+      openings.notify();
     };
     current = plaza.connect({
       clientId: deps.clientId,
@@ -169,6 +171,10 @@ export function createPlazaConnection(deps: PlazaConnectionDeps) {
       return state.state === "open" && link !== undefined && link.publish(topic, payload, qos);
     },
     state: (): PlazaView => state,
+    isOpen: (): boolean => state.state === "open",
+    /** The listener is called each time the plaza has opened and all subscriptions are done. */
+    onOpen: openings.add,
+    onChange: changes.add,
   };
 }
 

@@ -5,11 +5,13 @@
  * | step | event (`openEvent`) | other message (`openMessage`) |
  * |---|---|---|
  * | decode | `decodeSyncEvent` | the behaviour's envelope |
+ * | pre-check | own echoes, known ids, unwanted events | the `prepare` step of each stage |
  * | verify | trust/gate.ts | the stage `verified` |
- * | deduplicate | by id, and then a rate limit | the stages `once` and `rateLimited` |
+ * | limit and deduplicate | a rate limit per author, then the id again | the stages `once` and `rateLimited` |
  * | store | trust/intake.ts: keyring, lives and ledger | only a key, in the stage `pinsKey` |
  * | dispatch | the handlers of its kind | the call that waits for it, or the handlers |
  *
+ * The id of an event is checked twice, because a copy may be accepted while the event is being verified.
  * Lists of events, such as zines, are decoded by the mesh and join this path at the intake.
  */
 import { BoundedMap } from "../base/bounded-map.ts";
@@ -30,7 +32,7 @@ import { actorOf, decodeSyncEvent, type SyncEvent, targetOf } from "../events/sy
 import type { Personality } from "../identity/looks.ts";
 import { readWireMessage } from "../mesh/wire/protocol.ts";
 import { createEventGate } from "../trust/gate.ts";
-import { createIntake } from "../trust/intake.ts";
+import { createIntake, type TakenEvent } from "../trust/intake.ts";
 import {
   type AnyBehaviour,
   type Arrival,
@@ -83,41 +85,11 @@ export function createReceiver(deps: ReceiverDeps) {
   const verifiedIds = new BoundedMap<string, true>(maxVerifiedIds);
   const countMessage = createRateLimit(clock, maxRateKeys);
   const verifier = createBatchVerifier(crypto);
-  const tools: StageTools = {
-    me,
-    clock,
-    keyring,
-    verifiedIds,
-    noteSkew,
-    verify: async (claim) => (await verifier.verify([claim]))[0] ?? false,
-    isWithinRate(key, perMinute, sentNs = clock.nowNs()) {
-      const isOld = clock.nowNs() - sentNs > 60_000_000_000n;
-      return countMessage(isOld ? `old ${key}` : key, perMinute);
-    },
+
+  const isWithinRate: StageTools["isWithinRate"] = (key, perMinute, sentNs = clock.nowNs()) => {
+    const isOld = clock.nowNs() - sentNs > 60_000_000_000n;
+    return countMessage(isOld ? `old ${key}` : key, perMinute);
   };
-  const intake = createIntake({
-    ...memory,
-    gate: createEventGate({
-      me: me.name,
-      clock,
-      crypto: verifier,
-      keyring,
-      tierOf,
-      noteSkew,
-      onUnknown: deps.onMissingKey,
-    }),
-    me: me.name,
-    personality: deps.personality,
-    clock,
-    sharing,
-    erasures,
-    tierOf,
-    countDrop: drops.count,
-    onTaken({ event, source, claimedId }) {
-      memory.eventListeners.notify(event);
-      handlers.get(event.kind)?.notify([event, { source, claimedId }]);
-    },
-  });
 
   // ── Route ───────────────────────────────────────────────────────────────────────────────────
 
@@ -165,9 +137,8 @@ export function createReceiver(deps: ReceiverDeps) {
 
   // ── Queue ───────────────────────────────────────────────────────────────────────────────────
 
-  /** Guides judge under any load. Else a flood on their own plaza could hide a crash and its restart from them. */
   const noteLoss = (): void => {
-    if (tierOf(me.name) !== "guide") memory.listening.noteLoss();
+    if (!memory.trust.policy().judgesUnderLoad) memory.listening.noteLoss();
   };
 
   const inbox = createInbox({
@@ -188,7 +159,7 @@ export function createReceiver(deps: ReceiverDeps) {
   });
   const echoes = createEchoes(clock, inbox.handled, noteLoss);
 
-  // ── Decode, verify, deduplicate, store, dispatch ────────────────────────────────────────────
+  // ── Events: decode, pre-check, verify, limit, store, dispatch ───────────────────────────────
 
   const openEvent = (
     { kind, plaza }: EventBehaviour,
@@ -210,14 +181,14 @@ export function createReceiver(deps: ReceiverDeps) {
       intake.whyNotWanted(event);
     if (reason !== undefined) return dropped(reason);
 
-    const deduplicate = (): DropReason | undefined => {
-      if (!tools.isWithinRate(`${kind} ${author}`, plaza.perMinute, event.tsNs))
-        return "rate_limited";
+    const admitVerified = (): DropReason | undefined => {
+      if (!isWithinRate(`${kind} ${author}`, plaza.perMinute, event.tsNs)) return "rate_limited";
       if (verifiedIds.has(event.id)) return "duplicate";
       verifiedIds.set(event.id, true);
       return undefined;
     };
-    const storeAndDispatch = intake.begin(event, { path: "plaza" }, deduplicate);
+    // Verification starts now. The remaining steps run in order of arrival, when the inbox calls `finish`.
+    const storeAndDispatch = intake.begin(event, { path: "plaza" }, admitVerified);
     return {
       type: "opened",
       from: author,
@@ -232,6 +203,44 @@ export function createReceiver(deps: ReceiverDeps) {
   const isOwnEcho = (event: SyncEvent): boolean =>
     (event.kind !== "checkpoint" && event.kind !== "chau") ||
     intake.whyNotWanted(event) !== undefined;
+
+  const intake = createIntake({
+    ...memory,
+    gate: createEventGate({
+      me: me.name,
+      clock,
+      crypto: verifier,
+      keyring,
+      tierOf,
+      noteSkew,
+      onUnknown: deps.onMissingKey,
+    }),
+    me: me.name,
+    personality: deps.personality,
+    clock,
+    sharing,
+    erasures,
+    tierOf,
+    countDrop: drops.count,
+    onTaken: (taken) => dispatchEvent(taken),
+  });
+
+  const dispatchEvent = ({ event, source, claimedId }: TakenEvent): void => {
+    memory.eventListeners.notify(event);
+    handlers.get(event.kind)?.notify([event, { source, claimedId }]);
+  };
+
+  // ── Other messages: decode, run the stages, dispatch ────────────────────────────────────────
+
+  const tools: StageTools = {
+    me,
+    clock,
+    keyring,
+    verifiedIds,
+    noteSkew,
+    isWithinRate,
+    verify: async (claim) => (await verifier.verify([claim]))[0] ?? false,
+  };
 
   const openMessage = (
     { kind, envelope, receive: stages }: Behaviour,
@@ -250,12 +259,12 @@ export function createReceiver(deps: ReceiverDeps) {
       prepareStages(stages, context) ?? {
         type: "opened",
         from: message.from,
-        finish: async () => (await runStages(stages, context)) ?? dispatch(message),
+        finish: async () => (await runStages(stages, context)) ?? dispatchMessage(message),
       }
     );
   };
 
-  const dispatch = (message: Message): Verdict => {
+  const dispatchMessage = (message: Message): Verdict => {
     const isResponse = message.inReplyTo !== "";
     if (isResponse && calls.answer(message)) return accepted;
     const handlersOfKind = handlers.get(message.kind);

@@ -25,10 +25,10 @@ import { createAirmail } from "./airmail.ts";
 import { createRegistry, type Self } from "./behaviour.ts";
 import { createCalls, createEmitter } from "./emitter.ts";
 import { createMemory } from "./memory.ts";
-import { createPlazaConnection, type PlazaView, peerTopic } from "./plaza-connection.ts";
+import { createPlazaConnection, peerTopic } from "./plaza-connection.ts";
 import { createReceiver } from "./receiver.ts";
 import type { Service, TimelineNote } from "./service.ts";
-import { checkedCommands } from "./service-api.ts";
+import { checkedCommands, scopeCommands } from "./service-api.ts";
 import { createServiceHost, type ViewChange } from "./service-host.ts";
 import type { NaraSettings } from "./settings.ts";
 
@@ -73,8 +73,6 @@ export function createRuntime(deps: RuntimeDeps) {
   /** Complete when the services have registered their messages. */
   const plazaFilters = () => [...registry.filters, peerTopic(me.name)];
   const calls = createCalls(clock);
-  const plazaOpenings = createListeners<void>(log);
-  const plazaChanges = createListeners<PlazaView>(log);
   const contacts = createListeners<string>(log);
   const viewChanges = createListeners<ViewChange>(log);
   const notes = createListeners<TimelineNote>(log);
@@ -99,8 +97,7 @@ export function createRuntime(deps: RuntimeDeps) {
       return plazaFilters();
     },
     onFrame: isolated(receiver.receiveFrame, log, "Routing a message"),
-    onOpen: plazaOpenings.notify,
-    onState: plazaChanges.notify,
+    log,
     onSubscribeRefused: (filter) => log.warn(`The plaza refuses the subscription to ${filter}.`),
   });
   const emitter = createEmitter({
@@ -112,11 +109,10 @@ export function createRuntime(deps: RuntimeDeps) {
     isReadOnly,
     isStopping: () => hasStopped,
   });
-  const plazaIsOpen = (): boolean => connection.state().state === "open";
   /** A nara that has left the plaza on purpose hears of others in zines. */
   const updateListening = (): void =>
-    memory.setListening(hasStarted && (!isPlazaEnabled || plazaIsOpen()));
-  plazaChanges.add(updateListening);
+    memory.setListening(hasStarted && (!isPlazaEnabled || connection.isOpen()));
+  connection.onChange(updateListening);
   const publishEcho = (text: string): boolean =>
     !isReadOnly() && connection.publish(peerTopic(me.name), utf8(text), 0);
 
@@ -139,6 +135,7 @@ export function createRuntime(deps: RuntimeDeps) {
     ledger: memory.ledger,
     projections: memory.projections,
     ignoredTeases: memory.ignoredTeases,
+    drops,
     mesh,
     userData,
   };
@@ -173,14 +170,15 @@ export function createRuntime(deps: RuntimeDeps) {
         return id && id !== me.id ? { name, id } : undefined;
       },
       onContact: contacts.add,
-      take(events, source) {
-        const taken = intake.take(events, source);
-        ports.mesh.keepMemoryUntil?.(taken);
-        return taken;
+      intake: {
+        ...intake,
+        take(events, source) {
+          const taken = intake.take(events, source);
+          ports.mesh.keepMemoryUntil?.(taken);
+          return taken;
+        },
       },
-      isSecondHand: intake.isSecondHand,
-      arrivalOf: intake.arrivalOf,
-      refuseFalse: intake.refuseFalse,
+      plaza: connection,
       preview: receiver.preview,
       register(behaviour) {
         registry.add(behaviour);
@@ -188,30 +186,29 @@ export function createRuntime(deps: RuntimeDeps) {
       },
       inboxHandled: receiver.handled,
       sendEcho: () => receiver.sendEcho(publishEcho),
-      onPlazaOpen: plazaOpenings.add,
       onErased: memory.onErased,
-      plazaIsOpen,
-      plaza: connection.state,
-      onPlazaChange: plazaChanges.add,
       onEvent: memory.eventListeners.add,
       addNote: notes.notify,
       onNote: notes.add,
       clockSkewMs: clockSkew.medianMs,
-      drops,
-      countDrop: drops.count,
     },
   });
+
+  const commands = scopeCommands(
+    checkedCommands([...services.apis.values()], texts, isReadOnly),
+    texts,
+    () => hasStopped,
+  );
 
   return {
     ...state,
     intake,
-    drops,
     /** The topic filters of all events and messages. */
     plazaFilters: plazaFilters(),
     /** What each service offers to the owner. */
     apis: services.apis,
     apiOf: services.apiOf,
-    commands: checkedCommands([...services.apis.values()], texts, isReadOnly),
+    commands: commands.all,
     /**
      * Starts the services in order, and then connects to the plaza. If one service cannot start,
      * those before it are stopped.
@@ -233,6 +230,7 @@ export function createRuntime(deps: RuntimeDeps) {
       hasStopped = true;
       stopForgetting?.();
       await services.stop();
+      commands.cancelAll();
       calls.cancelAll();
       await connection.stop();
     },

@@ -22,6 +22,8 @@ export interface ServiceCommand<Args extends readonly unknown[], Result> {
   readonly takes: readonly v.GenericSchema[];
   /** It sends something now. It is refused in read-only mode, and in a page without a connection. */
   readonly sends: boolean;
+  /** It changes nothing and waits for no timer, so it still works after the nara has stopped. */
+  readonly onlyReads?: boolean;
   /** A refusal is a sentence for people. */
   readonly run: (...args: Args) => Outcome<Result> | Promise<Outcome<Result>>;
 }
@@ -38,15 +40,16 @@ export const command = <Args extends readonly unknown[], Result>(
   },
 ): ServiceCommand<Args, Result> => declared;
 
-/** Declares a command that only reads, and cannot be refused. */
+/** Declares a command that only reads the state of the nara, synchronously. It cannot be refused. */
 export const query = <Args extends readonly unknown[], Result>(
   takes: SchemasOf<Args>,
-  read: (...args: Args) => Result | Promise<Result>,
+  read: (...args: Args) => Result,
 ) =>
   command<Args, Readonly<Result>>({
     takes,
     sends: false,
-    run: async (...args) => accept(await read(...args)),
+    onlyReads: true,
+    run: (...args) => accept(read(...args)),
   });
 
 /** The schema of a name, an id or a short message. */
@@ -87,6 +90,7 @@ type Offered<Services, Kind extends keyof ServiceApi> = (
 /** A command that can be called with anything. */
 export interface CheckedCommand {
   readonly sends: boolean;
+  readonly onlyReads: boolean;
   run(args: unknown): Promise<Outcome<unknown>>;
 }
 
@@ -96,8 +100,14 @@ export function checkedCommands(
   texts: CurrentTexts,
   isReadOnly: () => boolean,
 ): ReadonlyMap<string, CheckedCommand> {
-  const checked = ({ takes, sends, run }: ServiceCommand<never, unknown>): CheckedCommand => ({
+  const checked = ({
+    takes,
     sends,
+    onlyReads = false,
+    run,
+  }: ServiceCommand<never, unknown>): CheckedCommand => ({
+    sends,
+    onlyReads,
     async run(args) {
       if (sends && isReadOnly()) return refuse(texts().refusals.readOnly);
       const parsed = v.safeParse(v.tuple(takes), args);
@@ -108,6 +118,42 @@ export function checkedCommands(
   });
   const all = joinTables(apis.map(({ commands = {} }) => commands));
   return new Map(Object.entries(all).map(([name, declared]) => [name, checked(declared)]));
+}
+
+/**
+ * Ties commands to the lifetime of their nara. A stopped nara has no timers and no connection, so a
+ * command would hang or only seem to succeed. Those that only read are not affected.
+ */
+export function scopeCommands(
+  commands: ReadonlyMap<string, CheckedCommand>,
+  texts: CurrentTexts,
+  hasStopped: () => boolean,
+) {
+  const pending = new Set<(outcome: Outcome<unknown>) => void>();
+  const stopped = () => refuse(texts().refusals.stopped);
+  const scoped = (inner: CheckedCommand): CheckedCommand => ({
+    ...inner,
+    run: (args) =>
+      new Promise((resolve, reject) => {
+        if (hasStopped()) return resolve(stopped());
+        pending.add(resolve);
+        void inner
+          .run(args)
+          .then(resolve, reject)
+          .finally(() => pending.delete(resolve));
+      }),
+  });
+  const all: typeof commands = new Map(
+    [...commands].map(([name, inner]) => [name, inner.onlyReads ? inner : scoped(inner)]),
+  );
+  return {
+    all,
+    /** Settles the commands that are still running with a refusal. */
+    cancelAll(): void {
+      for (const resolve of pending) resolve(stopped());
+      pending.clear();
+    },
+  };
 }
 
 export const asMethods = (commands: ReadonlyMap<string, CheckedCommand>): object =>

@@ -12,7 +12,6 @@
  * Dependencies have no cycles. A service informs those that depend on it through listeners, such as
  * `presence.onNeighbourChange`.
  */
-import type { DropCounters, DropReason } from "../base/drops.ts";
 import type { Outcome } from "../base/outcome.ts";
 import type { Cancel, Clock, Crypto, KeyPair, Logger, Random } from "../base/ports.ts";
 import type { ServerApi } from "../base/server-api.ts";
@@ -21,16 +20,10 @@ import type { EventKindName, Payloads, SyncEvent, SyncEventOf } from "../events/
 import type { Identity } from "../identity/identity.ts";
 import type { Personality } from "../identity/looks.ts";
 import type { Vault } from "../identity/seal.ts";
-import type { Ledger } from "../ledger/ledger.ts";
-import type { Listening } from "../life/listening.ts";
-import type { Lives } from "../life/lives.ts";
 import type { Mesh } from "../mesh/mesh.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
-import type { Projections } from "../projections/projections.ts";
 import type { IntakeSource } from "../trust/gate.ts";
-import type { IgnoredTeases, Intake } from "../trust/intake.ts";
-import type { Keyring } from "../trust/keyring.ts";
-import type { Trust } from "../trust/trust.ts";
+import type { Intake } from "../trust/intake.ts";
 import type { UserData } from "../user-data/user-data.ts";
 import type { Airmail } from "./airmail.ts";
 import type {
@@ -42,8 +35,8 @@ import type {
   Message,
   Self,
 } from "./behaviour.ts";
-import type { NeighbourStore } from "./memory.ts";
-import type { PlazaView } from "./plaza-connection.ts";
+import type { Memory } from "./memory.ts";
+import type { PlazaConnection } from "./plaza-connection.ts";
 import type { ServiceApi } from "./service-api.ts";
 import type { NaraSettings } from "./settings.ts";
 
@@ -178,8 +171,22 @@ export interface PublicContext extends Pick<Vault, "seal" | "open"> {
   viewChanged(): void;
 }
 
+/** What services use of the nara's memory (memory.ts). */
+type SharedMemory = Pick<
+  Memory,
+  | "ledger"
+  | "projections"
+  | "keyring"
+  | "trust"
+  | "lives"
+  | "neighbourStore"
+  | "listening"
+  | "drops"
+  | "onErased"
+>;
+
 /** The internals that built-in services get in addition. They may change in any release. */
-export interface ServiceContext extends PublicContext {
+export interface ServiceContext extends PublicContext, SharedMemory {
   readonly identity: Identity;
   readonly keyPair: KeyPair;
   readonly crypto: Crypto;
@@ -189,33 +196,12 @@ export interface ServiceContext extends PublicContext {
   readonly airmail: Airmail;
   /** The API of the nara's own server. */
   readonly server: ServerApi;
-  readonly ledger: Ledger;
-  /** What the events in the ledger say. It is always up to date. */
-  readonly projections: Omit<Projections, "stop">;
-  readonly keyring: Keyring;
-  readonly trust: Trust;
-  /** Who is online, and how each nara has lived. */
-  readonly lives: Lives;
-  readonly neighbourStore: NeighbourStore;
-  /** When this nara could not receive messages. */
-  readonly listening: Listening;
   /** Sends requests to single peers. */
   readonly mesh: Mesh;
   /** Checks events that others have sent, and adds them to the ledger. */
-  readonly take: Intake["take"];
-  /** Whether the event was lately received from somebody else than its author. */
-  isSecondHand(id: string): boolean;
-  /** How an event has arrived; undefined if that is forgotten, or if it is an event of this nara. */
-  arrivalOf(id: string): IntakeSource | undefined;
-  readonly ignoredTeases: Pick<IgnoredTeases, "get" | "all">;
-  /**
-   * Registers a rule for received events. If it returns a reason, this nara knows that the event is
-   * false, and does not remember it.
-   */
-  refuseFalse<Kind extends EventKindName>(
-    behaviour: EventBehaviour<Kind>,
-    whyFalse: (event: SyncEventOf<Kind>, source: IntakeSource) => DropReason | undefined,
-  ): void;
+  readonly intake: Pick<Intake, "take" | "isSecondHand" | "arrivalOf" | "refuseFalse">;
+  readonly ignoredTeases: Pick<Memory["ignoredTeases"], "get" | "all">;
+  readonly plaza: Pick<PlazaConnection, "state" | "isOpen" | "onOpen" | "onChange">;
   /** Registers a preview for one kind of message on the plaza. */
   preview(behaviour: Pick<AnyBehaviour, "kind">, preview: Preview): void;
   /** Resolves when all messages that have arrived until now have been handled. */
@@ -233,18 +219,8 @@ export interface ServiceContext extends PublicContext {
     behaviour: EventBehaviour<Kind>,
     event: SyncEventOf<Kind>,
   ): void;
-  /**
-   * Registers a listener that is called each time the plaza has opened and all subscriptions are
-   * done.
-   */
-  onPlazaOpen(listener: () => void): void;
-  /** Only for residents: their server has erased this nara. Its key, life and events are forgotten already. */
-  onErased(listener: (name: string) => void): void;
   /** A service is about to send to this nara (`contact`). */
   onContact(listener: (name: string) => void): void;
-  plazaIsOpen(): boolean;
-  plaza(): PlazaView;
-  onPlazaChange(listener: (plaza: PlazaView) => void): void;
   /** The listener gets each stored event of any kind, including own events and ignored teases. */
   onEvent(listener: (event: SyncEvent) => void): void;
   /** Adds a line to the timeline. */
@@ -257,9 +233,6 @@ export interface ServiceContext extends PublicContext {
   patchView(createPatch: () => object | undefined): void;
   /** See `createClockSkew`. */
   clockSkewMs(): number | null;
-  readonly drops: Omit<DropCounters, "count">;
-  /** Counts messages or events that the service has refused: one, if `count` is missing. */
-  countDrop(reason: DropReason, count?: number): void;
   /** Adds a kind of message whose stages depend on the state of the service. Call it in `setup`. */
   register<Registered extends Behaviour>(behaviour: Registered): Registered;
 }

@@ -1,4 +1,5 @@
 /** What a host decides about its nara. Built-in services read it from `nara.settings`. */
+import { createListeners } from "../base/listeners.ts";
 import { createLogger, type Ports } from "../base/ports.ts";
 import { type HostInfo, type MemoryProfile, memoryProfile, unknownHost } from "../identity/host.ts";
 import type { Identity } from "../identity/identity.ts";
@@ -50,8 +51,14 @@ export function createSettings(
   { isNewborn }: Pick<Identity, "isNewborn">,
   { mesh, log }: Pick<Ports, "mesh" | "log">,
 ) {
+  const memoryChanges = createListeners<MemoryProfile>(createLogger(log, "settings"));
   const settings = {
     memory: options.memory ?? memoryProfile("short"),
+    setMemory(memory: MemoryProfile): void {
+      settings.memory = memory;
+      memoryChanges.notify(memory);
+    },
+    onMemoryChange: memoryChanges.add,
     manners: options.manners ?? openManners,
     transport: createTransport(
       {

@@ -60,7 +60,7 @@ export const backupService = builtInService({
     return {
       commands: {
         /** Returns one line of unencrypted JSON, without the soul. Equal data gives equal text. */
-        exportUserData: command({ takes: [], sends: false, run: exportUserData }),
+        exportUserData: command({ takes: [], sends: false, onlyReads: true, run: exportUserData }),
         /** Merges an export, so an old one never undoes a later change. */
         importUserData: command({ takes: [v.string()], sends: false, run: importUserData }),
       },

@@ -68,7 +68,7 @@ export const oneDeviceService = builtInService({
       if (isEarlier) replaced = other.opening;
       tell(isEarlier ? other.opening : "", other.opening);
     });
-    nara.onPlazaOpen(() => tell("", ""));
+    nara.plaza.onOpen(() => tell("", ""));
     return {
       start() {
         nara.every(

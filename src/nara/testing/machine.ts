@@ -29,13 +29,13 @@ export interface Machine {
  */
 export const plazaTimeoutMs = 45_000;
 
-export interface MachineParts {
+export interface MachineOptions {
   readonly clock: Clock;
   /** Closes the connections of this machine at the plaza. A frozen machine does not notice it. */
   cutFromPlaza(): void;
 }
 
-export function createMachine({ clock, cutFromPlaza }: MachineParts): Machine {
+export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine {
   const waiting: (() => void)[] = [];
   const timers = new Set<Cancel>();
   let state: "running" | "frozen" | "dead" = "running";

@@ -65,7 +65,7 @@ export interface MockRuntime {
   ): Promise<Verdict>;
 }
 
-export interface MockRuntimeParts {
+export interface MockRuntimeOptions {
   readonly services: readonly Service[];
   /** Replacements for the services that they need. See {@link stub}. */
   readonly stubs?: readonly (readonly [Service, object])[];
@@ -114,26 +114,26 @@ export const mockIdentity = (
   isNewborn: false,
 });
 
-export function createMockRuntime(parts: MockRuntimeParts): MockRuntime {
-  const clock = createVirtualClock({ startNs: parts.startNs ?? 1_767_225_600_000_000_000n });
+export function createMockRuntime(options: MockRuntimeOptions): MockRuntime {
+  const clock = createVirtualClock({ startNs: options.startNs ?? 1_767_225_600_000_000_000n });
   const plaza = createInMemoryPlaza({ clock });
   const sent: { toId: string; text: string }[] = [];
   const log: LogLine[] = [];
   const keyPairOf = (name: string): KeyPair =>
-    parts.crypto.keyPair(utf8(name.padEnd(32, "·").slice(0, 32)).slice(0, 32));
+    options.crypto.keyPair(utf8(name.padEnd(32, "·").slice(0, 32)).slice(0, 32));
   const selfOf = (name: string): Self => ({
     name,
     id: `${name}-id-0000`,
     publicKey: encodeBase64(keyPairOf(name).publicKey),
   });
-  const me = parts.me ?? selfOf(parts.name ?? "alice");
+  const me = options.me ?? selfOf(options.name ?? "alice");
   /** All peers answer each message with an empty, signed response. */
   const transport: MeshTransport = {
     async send(baseUrl, { body }) {
       const name = nameAt(new URL(baseUrl).hostname);
       const [toId, text] = [selfOf(name).id, fromUtf8(body)];
       sent.push({ toId, text });
-      const why = await parts.mesh?.send(toId, text);
+      const why = await options.mesh?.send(toId, text);
       if (why !== undefined) return refuse({ type: "unreachable", why });
       const emptyBody = new Uint8Array();
       const headers = signResponse({ name, keyPair: keyPairOf(name) }, clock.nowNs(), emptyBody);
@@ -144,22 +144,22 @@ export function createMockRuntime(parts: MockRuntimeParts): MockRuntime {
     trouble: () => "",
     onChange: () => () => {},
   };
-  const identity = mockIdentity(me, parts.personality);
+  const identity = mockIdentity(me, options.personality);
   const ports: Ports = {
     clock,
     random: createSeededRandom(1),
-    crypto: parts.crypto,
+    crypto: options.crypto,
     plaza: plaza.plaza,
-    mesh: parts.transport ?? transport,
+    mesh: options.transport ?? transport,
     log: (line) => void log.push(line),
   };
   const runtime = createRuntime({
-    services: parts.services,
-    settings: createSettings(parts.settings ?? {}, identity, ports),
-    stubs: new Map(parts.stubs),
+    services: options.services,
+    settings: createSettings(options.settings ?? {}, identity, ports),
+    stubs: new Map(options.stubs),
     ports,
-    keyPair: parts.keyPair ?? keyPairOf(me.name),
-    vault: parts.vault ?? createVault(new Uint8Array(32), createSeededRandom(1)),
+    keyPair: options.keyPair ?? keyPairOf(me.name),
+    vault: options.vault ?? createVault(new Uint8Array(32), createSeededRandom(1)),
     me,
     identity,
   });

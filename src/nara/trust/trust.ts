@@ -19,8 +19,17 @@ export interface GuidePolicy {
   readonly reconstructsLives: boolean;
   /** Whether it signs reports about lives. Guides would report the same as the naras that they guide. */
   readonly signsReports: boolean;
-  /** How much of the past it fetches (services/history/policy.ts). */
-  readonly history: "complete" | "latest";
+  /** Whether it fetches the whole history from several peers, or only the latest events from a guide. */
+  readonly fetchesWholeHistory: boolean;
+  /**
+   * Whether it keeps judging lives while it loses messages. Otherwise a flood on a guide's own plaza
+   * could hide a crash and its restart from it.
+   */
+  readonly judgesUnderLoad: boolean;
+  /** Whether it takes every life that guides tell it. Among themselves, they would keep mistakes alive. */
+  readonly adoptsAllLives: boolean;
+  /** Residents tease their visitors only with the jokes of their characters (server/residents/troupe.ts). */
+  readonly teasesBrowserNaras: boolean;
   /** Whether its zines to a nara of this tier must pass on news about lives (services/gossip/gossip.ts). */
   gossipsLivesTo(tier: TrustTier): boolean;
 }
@@ -29,19 +38,28 @@ const policies = {
   withoutGuides: {
     reconstructsLives: true,
     signsReports: true,
-    history: "complete",
+    fetchesWholeHistory: true,
+    judgesUnderLoad: false,
+    adoptsAllLives: true,
+    teasesBrowserNaras: true,
     gossipsLivesTo: () => true,
   },
   guide: {
     reconstructsLives: false,
     signsReports: true,
-    history: "complete",
+    fetchesWholeHistory: true,
+    judgesUnderLoad: true,
+    adoptsAllLives: false,
+    teasesBrowserNaras: false,
     gossipsLivesTo: (tier) => tier === "guide",
   },
   guided: {
     reconstructsLives: false,
     signsReports: false,
-    history: "latest",
+    fetchesWholeHistory: false,
+    judgesUnderLoad: false,
+    adoptsAllLives: true,
+    teasesBrowserNaras: true,
     gossipsLivesTo: () => false,
   },
 } as const satisfies Record<string, GuidePolicy>;

@@ -108,7 +108,7 @@ export const liveViewsService = builtInService({
       for (const { name } of [...guides, ...mesh.guides()]) sendNeighbour(name);
       guides = mesh.guides();
     });
-    nara.onPlazaChange((plaza) => patchView(() => ({ plaza })));
+    nara.plaza.onChange((plaza) => patchView(() => ({ plaza })));
     drops.onCount((reason) => {
       if (isSuspicious(reason))
         patchView(() => ({ drops: new Map([[reason, { reason, count: drops.of(reason) }]]) }));
@@ -118,7 +118,7 @@ export const liveViewsService = builtInService({
       views: {
         me: meView,
         neighbours: () => presence.neighbours().map(neighbourView),
-        plaza: nara.plaza,
+        plaza: nara.plaza.state,
         drops: () => drops.all().filter(({ reason }) => isSuspicious(reason)),
         clockSkewMs: nara.clockSkewMs,
       },

@@ -116,7 +116,7 @@ export const timelineService = builtInService({
 
     nara.onEvent(addEvent);
     nara.onNote((note) => addLine({ ...note, isMine: true }));
-    nara.onPlazaChange(addPlazaLine);
+    nara.plaza.onChange(addPlazaLine);
     nara.keyring.onConflict(addKeyConflict);
     return { views: { timeline: currentTimeline } };
   },

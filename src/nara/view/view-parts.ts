@@ -12,30 +12,34 @@ const timelineLength = 100;
 const personalLength = 50;
 
 export const viewParts = {
-  me: whole<MeView>(),
   /** One for each name, in any order. */
   neighbours: listBy<NeighbourView>("name"),
   /** Oldest first. */
   timeline: newestLines(),
-  plaza: whole<PlazaView>(),
   /** One for each reason. */
   drops: listBy<DropCount>("reason"),
+};
+
+/** The parts that are sent as a whole. Those of view/live-views.ts are listed, because it imports this file. */
+type UnpatchedView = ServiceViews & {
+  readonly me: MeView;
+  readonly plaza: PlazaView;
   /**
    * The clock of this nara minus the median of its neighbours' clocks, in ms; null if nothing was
    * received.
    */
-  clockSkewMs: whole<number | null>(),
+  readonly clockSkewMs: number | null;
 };
 
 type ViewPartTable = typeof viewParts;
 export type ViewPartName = keyof NaraView;
 
-export type NaraView = ServiceViews & {
+export type NaraView = UnpatchedView & {
   readonly [Name in keyof ViewPartTable]: ReturnType<ViewPartTable[Name]["apply"]>;
 };
 
 /** The changes since the last snapshot or delta. Parts that did not change are missing. */
-export type NaraViewDelta = Partial<ServiceViews> & {
+export type NaraViewDelta = Partial<UnpatchedView> & {
   readonly [Name in keyof ViewPartTable]?: Parameters<ViewPartTable[Name]["apply"]>[1];
 };
 
@@ -48,13 +52,11 @@ interface ViewPart<Value, Change> {
 }
 
 /** A part that is sent as a whole when it has changed. */
-function whole<Value>(): ViewPart<Value, Value> {
-  return {
-    key: "id",
-    merge: (changes) => changes.reduce((_, later) => later),
-    apply: (_, change) => change,
-  };
-}
+const whole: ViewPart<unknown, unknown> = {
+  key: "id",
+  merge: (changes) => changes.at(-1),
+  apply: (_, change) => change,
+};
 
 /**
  * A list of which only changed items are sent, by their key. Null means that the item was removed.
@@ -94,7 +96,7 @@ function newestLines(): ViewPart<readonly TimelineEntry[], readonly TimelineEntr
 
 /** How the changes of a part are sent. The type can be used in a loop. */
 export const viewPartOf = (name: string): ViewPart<unknown, unknown> =>
-  name in viewParts ? viewParts[name as keyof ViewPartTable] : whole();
+  name in viewParts ? viewParts[name as keyof ViewPartTable] : whole;
 
 const changedParts = (delta: NaraViewDelta): readonly ViewPartName[] =>
   (Object.keys(delta) as ViewPartName[]).filter((name) => delta[name] !== undefined);

@@ -184,9 +184,7 @@ export function watchAnnouncements(
     clientId: "nara-relay",
     filters: [heyThereTopic],
     onFrame: (frame) => void onFrame(frame),
-    onState: () => {},
     onSubscribeRefused: () => {},
-    onOpen: () => {},
   });
   connection.start();
 

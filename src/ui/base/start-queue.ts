@@ -6,8 +6,6 @@
 /** `first` is what a person sees first. It is built before the rest, and also during a pause. */
 export type StartPriority = "first" | "rest";
 
-export type StartQueue = ReturnType<typeof createStartQueue>;
-
 /** @param later calls its argument in a new task of the event loop. */
 export const createStartQueue = (later: (run: () => void) => void) => {
   const waiting: Record<StartPriority, (() => void)[]> = { first: [], rest: [] };

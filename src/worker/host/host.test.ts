@@ -61,3 +61,13 @@ test("a person reads a refusal without its detail, which the log and the library
   expect(logged).toEqual([`${sentence} (server returned 400)`]);
   expect(withDetail(english, sentence, "server returned 400")).toBe(logged[0]);
 });
+
+test("a page gets pending changes of the view before the result of a command", async () => {
+  const host = createTestHost();
+  const page = await visit(host);
+  const before = page.received.length;
+  const nara = host.naras.all[0]!;
+  nara.hosted.flushView = () => nara.change({ clockSkewMs: 5000 });
+  await ask(host, page, "exportSoul", []);
+  expect(page.received.slice(before).map(({ type }) => type)).toEqual(["delta", "result"]);
+});

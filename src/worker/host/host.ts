@@ -1,6 +1,6 @@
 /**
  * Connects pages to one nara. It works the same in a SharedWorker, in the worker of one tab and in
- * tests. Each page gets one snapshot, then at most one delta per frame, and can send commands.
+ * tests. Each page gets one snapshot, then at most one delta per frame or command result.
  * Everything that a page gets passes the stranger filter.
  *
  * | what happens | what the host does |
@@ -32,7 +32,7 @@ import {
   type PagePort,
   type ToHost,
 } from "../messaging/messages.ts";
-import { type CommandName, createDispatcher } from "./commands.ts";
+import { createDispatcher } from "./commands.ts";
 import { createNaraRunner, type NaraRunner, type NaraRunnerDeps } from "./nara-runner.ts";
 import { filterDelta, filterResult, filterView } from "./stranger-filter.ts";
 
@@ -51,16 +51,6 @@ const frameMs = 16;
 const reloadWaitMs = 3000;
 /** A page that connected but never says hello does not keep the nara alive. */
 const helloTimeoutMs = 10_000;
-/**
- * A form control shows the view's value as soon as it has the result of its command. Deltas are batched
- * and would arrive later, so a snapshot is sent before the result of these commands.
- */
-const formCommands: readonly string[] = [
-  "setPreferences",
-  "setSyncEnabled",
-  "subscribePush",
-  "unsubscribePush",
-] satisfies CommandName[];
 
 const messageSchema = v.union([
   // The hello of another build may look different, but it has these members. Legacy pages send no time.
@@ -135,6 +125,7 @@ export function createHost(deps: HostDeps) {
   };
 
   const sendFrame = (): void => {
+    cancelFrame?.();
     cancelFrame = undefined;
     const deltas = pendingDeltas;
     pendingDeltas = [];
@@ -252,8 +243,13 @@ export function createHost(deps: HostDeps) {
       const result = await (name === "setFocused" && Array.isArray(input)
         ? setFocus(page, input[0] === true)
         : dispatch(name, input));
-      if (formCommands.includes(name)) sendStateToAll();
       const nara = runner.nara();
+      // The page must see what a command has changed before it gets the result. Queries do not flush:
+      // pages repeat them when the view changes, which would defeat its throttling.
+      if (nara.ok && !nara.value.commands.get(name)?.onlyReads) {
+        nara.value.flushView();
+        sendFrame();
+      }
       const filtered =
         result.ok && nara.ok
           ? accept(filterResult(name, result.value, nara.value.strangers))

@@ -43,7 +43,7 @@ export const eventFilesService = (clock: Pick<Clock, "yieldToEventLoop">, isGues
 
       const remember = async (events: readonly SyncEvent[]) => {
         if (isStopped) throw new Error("the nara has stopped");
-        return nara.take(events, { path: "import", from: me.name });
+        return nara.intake.take(events, { path: "import", from: me.name });
       };
 
       const importEvents = (dump: Blob) =>
@@ -56,7 +56,7 @@ export const eventFilesService = (clock: Pick<Clock, "yieldToEventLoop">, isGues
           isStopped = true;
         },
         commands: {
-          exportEvents: command({ takes: [], sends: false, run: exportEvents }),
+          exportEvents: command({ takes: [], sends: false, onlyReads: true, run: exportEvents }),
           /** Also reads the files of the reference's backup tool. After an error, the earlier events stay. */
           importEvents: command({ takes: [eventFileSchema], sends: false, run: importEvents }),
         },

@@ -28,7 +28,7 @@ export type PageView = NaraView & ViewsOf<DeviceService>;
 export type DeviceNara = Omit<Nara, "view"> & { view(): PageView } & DeviceCommands;
 
 type MethodsUsedByHost =
-  | ("start" | "stop" | "view" | "watch")
+  | ("start" | "stop" | "view" | "watch" | "flushView")
   | ("syncNow" | "addCookieKey" | "unsubscribePush")
   | ("stopWithoutChau" | "life")
   | ("setMemory" | "setTransport")

@@ -27,8 +27,7 @@ function openPage(clock = createVirtualClock(), values = createMemoryValues(), i
     after: clock.after,
     texts: alwaysEnglish,
     settings: { manners: { readOnly: false } },
-    plazaIsOpen: () => false,
-    onPlazaOpen() {},
+    plaza: { isOpen: () => false, onOpen() {} },
     viewChanged() {},
   };
   const service = outboxService(values, async () => world.isConnected);

@@ -51,7 +51,7 @@ export const outboxService = (values: KeyValues, reachesOthers: () => Promise<bo
       const firstWaiting = () => queue.find(({ state }) => state === "waiting");
       const without = (message: string) => queue.filter((card) => card.message !== message);
       const isIntroduced = (): boolean =>
-        !nara.plazaIsOpen() || clock.monotonicMs() - plazaOpenedAtMs >= introductionMs;
+        !nara.plaza.isOpen() || clock.monotonicMs() - plazaOpenedAtMs >= introductionMs;
 
       const store = (next: readonly QueuedPostcard[]): void => {
         if (isStopped) return;
@@ -140,7 +140,7 @@ export const outboxService = (values: KeyValues, reachesOthers: () => Promise<bo
       const discard = (message: string): Outcome<void> => accept(store(without(message)));
 
       postcards.onChange(followJourneys);
-      nara.onPlazaOpen(() => {
+      nara.plaza.onOpen(() => {
         plazaOpenedAtMs = clock.monotonicMs();
       });
 

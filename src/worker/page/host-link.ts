@@ -4,7 +4,9 @@
  */
 
 import type { Language } from "../../locales/languages.ts";
+import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import { backoffMs } from "../../nara/base/retry.ts";
 import type { Locks } from "../base/locks.ts";
 import {
   buildId,
@@ -42,16 +44,15 @@ export interface HostLinkDeps {
 }
 
 /** How long the host may take to answer a hello. The time doubles after each timeout. */
-const firstTimeoutMs = 5000;
-const maxTimeoutMs = 40_000;
+const helloTimeout = { firstMs: 5000, maxMs: 40_000 };
 /** Time for an outdated host to say chau and end. */
 const oldHostStopMs = 500;
 
 export type HostLink = ReturnType<typeof createHostLink>;
 
 export function createHostLink(deps: HostLinkDeps) {
-  const listeners = new Set<(message: ToPage) => void>();
-  const troubleListeners = new Set<(trouble: HostTrouble | undefined) => void>();
+  const listeners = createListeners<ToPage>();
+  const troubleListeners = createListeners<HostTrouble | undefined>();
   let worker: WorkerPort | undefined;
   let trouble: HostTrouble | undefined;
   /** The lock that this page holds or waits for. */
@@ -62,19 +63,21 @@ export function createHostLink(deps: HostLinkDeps) {
   let copy: NaraCopy | undefined;
   /** Defined while the page waits for its lock or for a welcome. */
   let cancelTimeout: Cancel | undefined;
-  let timeoutMs = firstTimeoutMs;
+  /** Timeouts since the last welcome. */
+  let timeouts = 0;
   let isSilent = false;
+  const timeoutMs = (): number => backoffMs(helloTimeout, timeouts);
 
   const reportTrouble = (next: HostTrouble | undefined): void => {
     if (next?.type === trouble?.type) return;
     trouble = next;
-    for (const listener of troubleListeners) listener(next);
+    troubleListeners.notify(next);
   };
 
   const openWorker = (): WorkerPort => {
     const port = deps.openWorker(
       isSilent,
-      trouble?.type === "silent" && timeoutMs === maxTimeoutMs,
+      trouble?.type === "silent" && timeoutMs() === helloTimeout.maxMs,
     );
     isSilent = false;
     hasStarted = false;
@@ -107,10 +110,10 @@ export function createHostLink(deps: HostLinkDeps) {
         else cancelTimeout = deps.clock.after(oldHostStopMs, reopenWorker);
         return;
       }
-      timeoutMs = firstTimeoutMs;
+      timeouts = 0;
       reportTrouble(undefined);
     }
-    for (const listener of listeners) listener(message);
+    listeners.notify(message);
   };
 
   const helloToNextWorker = (): void => {
@@ -135,7 +138,7 @@ export function createHostLink(deps: HostLinkDeps) {
     if (trouble?.type !== "unreachable") {
       reportTrouble({ type: "silent" });
     }
-    timeoutMs = Math.min(2 * timeoutMs, maxTimeoutMs);
+    timeouts += 1;
     isSilent = true;
     reopenWorker();
   };
@@ -146,7 +149,7 @@ export function createHostLink(deps: HostLinkDeps) {
     if (!isPageOpen) closeWorker();
     isPageOpen = true;
     worker ??= openWorker();
-    cancelTimeout = deps.clock.after(timeoutMs, onTimeout);
+    cancelTimeout = deps.clock.after(timeoutMs(), onTimeout);
     if (deps.locks === undefined) sendHello("");
     else if (lock === undefined) takePageLock(deps.locks);
     else if (lock.held) sendHello(deps.pageLock);
@@ -186,10 +189,9 @@ export function createHostLink(deps: HostLinkDeps) {
 
   return {
     post: (message: ToHost) => worker?.post(message),
-    onMessage: (listener: (message: ToPage) => void) => void listeners.add(listener),
+    onMessage: listeners.add,
     /** The listener gets undefined when the host answers again. */
-    onTrouble: (listener: (trouble: HostTrouble | undefined) => void) =>
-      void troubleListeners.add(listener),
+    onTrouble: troubleListeners.add,
     /** Says hello, unless the host has yet to answer the last one. A welcome and a snapshot follow. */
     hello,
     /** To be called when the page closes. If the page comes back, it calls `hello` again. */

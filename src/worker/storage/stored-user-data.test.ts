@@ -7,6 +7,7 @@ import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { openManners } from "../../nara/identity/manners.ts";
 import { createIdleNara } from "../../nara/testing/idle-nara.ts";
 import { createRecord } from "../../nara/user-data/records.ts";
+import { withDelta } from "../../nara/view/view-parts.ts";
 import { readSoulFile } from "../../ui/features/settings/backups.ts";
 import { createFakeNaras } from "../testing/fake-naras.ts";
 import {
@@ -36,14 +37,20 @@ async function openBrowser(profile: Profile) {
       publicKeyOf: ({ soul }) => encodeBase64(createNobleCrypto().keyPair(soul.seed).publicKey),
       create(identity, ...rest) {
         const device = createHostStorage(profile.values);
-        const { runtime, view, importUserData } = createIdleNara([], profile.clock, {
-          identity,
-          device,
-        });
+        const { runtime, view, watch, flushView, importUserData } = createIdleNara(
+          [],
+          profile.clock,
+          {
+            identity,
+            device,
+          },
+        );
         const { commands, userData } = runtime;
         return {
           ...fakes.maker.create(identity, ...rest),
           view: () => ({ ...view(), outbox: [] }),
+          watch,
+          flushView,
           importUserData,
           commands,
           userData,
@@ -55,7 +62,11 @@ async function openBrowser(profile: Profile) {
   const view = () => {
     const state = stateOf(page);
     assert(state?.status === "running");
-    return state.view;
+    const lastSnapshot = page.received.findLastIndex(({ type }) => type === "state");
+    return page.received
+      .slice(lastSnapshot)
+      .flatMap((message) => (message.type === "delta" ? [message.delta] : []))
+      .reduce(withDelta, state.view);
   };
   return { host, page, view };
 }

@@ -120,6 +120,7 @@ function createFakeNara(
     },
     life: () => earlierLife ?? { startTimeS: 1, restarts: 0, lastRestartS: 1, totalUptimeS: 0 },
     view: () => view,
+    flushView() {},
     watch: (listener) => {
       listeners.add(listener);
       return () => listeners.delete(listener);
@@ -184,11 +185,13 @@ function setUpEventFiles(me: Identity, memories: SyncEvent[]) {
     texts: alwaysEnglish,
     ledger: { events: () => memories },
     keyring: { idOf: () => undefined },
-    async take(events: readonly SyncEvent[]) {
-      const news = events.filter(({ id }) => memories.every((known) => known.id !== id));
-      memories.push(...news);
-      const known = events.length - news.length;
-      return { added: news.length, dropped: new Map(known === 0 ? [] : [["duplicate", known]]) };
+    intake: {
+      async take(events: readonly SyncEvent[]) {
+        const news = events.filter(({ id }) => memories.every((known) => known.id !== id));
+        memories.push(...news);
+        const known = events.length - news.length;
+        return { added: news.length, dropped: new Map(known === 0 ? [] : [["duplicate", known]]) };
+      },
     },
   };
   const service = eventFilesService({ yieldToEventLoop: async () => {} }, false);

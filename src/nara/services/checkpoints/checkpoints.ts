@@ -61,7 +61,7 @@ export const checkpointsService = builtInService({
     const latestOf = (name: string) => latestCheckpointOf(provenOnly(nara.ledger), name);
 
     const whyOutOfDate = () => {
-      if (!nara.plazaIsOpen()) return "notConnected";
+      if (!nara.plaza.isOpen()) return "notConnected";
       if (presence.own.booting()) return "justStarted";
       return nara.listening.hadGapWithin(provenOnlineMs) ? "wasDisconnected" : undefined;
     };
@@ -95,7 +95,7 @@ export const checkpointsService = builtInService({
       if (figures === undefined || whyOutOfDate() !== undefined) return;
       const reason = whyUnanswered(proposed);
       if (reason !== undefined) {
-        nara.countDrop(reason);
+        nara.drops.count(reason);
         return;
       }
       const myVote = voteOn(proposed, {

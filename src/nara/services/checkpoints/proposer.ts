@@ -147,7 +147,7 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
     if (round === undefined && received.proposal_ts === state.round?.proposal.as_of_time) return;
     const reason = round?.count(received, publicKey);
     if (round === undefined || reason !== undefined) {
-      nara.countDrop(reason ?? "stale");
+      nara.drops.count(reason ?? "stale");
       return;
     }
     nara.viewChanged();
@@ -177,7 +177,7 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
   const publish = async (round: Round, payload: CheckpointPayload): Promise<void> => {
     enter({ is: "publishing", round });
     const event = newSyncEvent("checkpoint", clock.nowNs(), payload);
-    await nara.take([event], { path: "plaza" });
+    await nara.intake.take([event], { path: "plaza" });
     // Anybody can build it from the votes, so the ledger may have kept a copy with another id.
     const kept = latest();
     if (kept?.payload.as_of_time !== payload.as_of_time)
@@ -206,7 +206,7 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
   return {
     start(): void {
       nara.on(vote, ({ payload, fromId }) => count(payload, nara.keyring.keyOfId(fromId) ?? ""));
-      nara.onPlazaOpen(() => {
+      nara.plaza.onOpen(() => {
         const round = openRound();
         if (round !== undefined) fail(round, (texts) => texts.voteCutOff);
       });

@@ -151,7 +151,7 @@ export function createInbox(nara: ServiceContext, deps: InboxDeps) {
     const opened = await nara.airmail.open(sealed);
     const mail = opened && parseMail(opened.signed.text);
     if (mail === undefined || mail.from.key !== opened?.fromKey) {
-      nara.countDrop("malformed");
+      nara.drops.count("malformed");
       return discard();
     }
     if (mail.content.type === "ask" && nara.settings.hidesStrangers()) return discard();

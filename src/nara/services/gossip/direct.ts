@@ -45,7 +45,7 @@ export const directService = builtInService({
       payload: Partial<SocialPayload>,
     ): Promise<Outcome<Delivery & { readonly id: string }>> => {
       const isCallable = canCall(nara, name);
-      if (!isCallable && !nara.plazaIsOpen() && !hasZines()) {
+      if (!isCallable && !nara.plaza.isOpen() && !hasZines()) {
         return refuse(nara.texts().refusals.notConnected);
       }
       const emitted = nara.emit(social, payload);
@@ -56,7 +56,7 @@ export const directService = builtInService({
       const { id } = emitted.value;
       const sent = isCallable ? await nara.mesh.client.sendEvent(name, emitted.value) : undefined;
       if (sent?.ok) return accept({ id, way: "direct", isKept: sent.value });
-      if (nara.plazaIsOpen()) {
+      if (nara.plaza.isOpen()) {
         nara.publish(social, emitted.value);
         return accept({ id, way: "plaza", isKept: false });
       }

@@ -82,8 +82,8 @@ export const gossipService = builtInService({
         return answer;
       }
       await takeZine(answer.value, {
-        take: nara.take,
-        countDrop: nara.countDrop,
+        take: nara.intake.take,
+        countDrop: nara.drops.count,
         signOfLife: presence.signOfLife,
       });
       countExchange({
@@ -95,7 +95,7 @@ export const gossipService = builtInService({
 
     const contentsAt = createZineContents(nara.ledger, {
       me: nara.me.name,
-      isSecondHand: nara.isSecondHand,
+      isSecondHand: nara.intake.isSecondHand,
       certainPresenceOf: presence.certainPresenceOf,
       recentReports: presence.recentReports,
     });

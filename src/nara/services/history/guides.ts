@@ -75,9 +75,9 @@ export function createGuideClient(nara: ServiceContext) {
     return naras.some(({ publicKey }) => publicKey === guide.publicKey) ? naras : [];
   };
 
-  /** Guides would keep each other's mistakes alive. So they only learn of a past that they have not seen. */
+  /** A guide only learns of a past that it has not seen. */
   const isNews = ({ name, publicKey, life: { startMs } }: Acquaintance): boolean => {
-    if (trust.tierOf(me.name) !== "guide") return true;
+    if (trust.policy().adoptsAllLives) return true;
     const ownStartMs = lives.lifeOf(name).startTimeS * 1000 || Infinity;
     const isSameNara = (keyring.keyOf(name) ?? publicKey) === publicKey;
     return isSameNara && startMs > 0 && startMs < ownStartMs - sameStartWithinMs;

@@ -26,7 +26,14 @@ import { countUnprovedCheckpoints } from "../../trust/checkpoint-proof.ts";
 import { type Presence, presenceService } from "../presence/presence.ts";
 import { createGuideClient } from "./guides.ts";
 import { createPlazaExchange } from "./plaza-exchange.ts";
-import { bootSizesOf, historyPolicies, jobs } from "./policy.ts";
+import {
+  bootSizesOf,
+  fetchLatestEvents,
+  fetchWholeHistory,
+  fromOnePeer,
+  jobs,
+  latestFromGuide,
+} from "./policy.ts";
 import {
   answeringPeers,
   type Pulled,
@@ -86,7 +93,9 @@ export const historyService = builtInService({
     const plaza = createPlazaExchange(nara);
     const guides = createGuideClient(nara);
     const { onlineNames, callableNames, rankPeers } = createPeerSelection(nara, presence);
-    const policy = () => historyPolicies[nara.trust.policy().history];
+    const needsWholeHistory = (): boolean => nara.trust.policy().fetchesWholeHistory;
+    /** Adapts a job that is not about this nara itself. */
+    const forOthers = (job: PullJob): PullJob => (needsWholeHistory() ? job : latestFromGuide(job));
     const sizes = () => bootSizesOf(settings.memory.mode, nara.ledger.capacity);
     let isStopped = false;
 
@@ -150,7 +159,8 @@ export const historyService = builtInService({
     /** @returns whether all could be verified. That needs ids, which arrive with newspapers and from guides */
     const fetchCheckpoints = async (): Promise<boolean> => {
       let knowsAllIds = true;
-      await fetch(policy().checkpoints, {
+      const job = jobs.checkpoints();
+      await fetch(needsWholeHistory() ? job : fromOnePeer(job), {
         onTaken(taken, peer) {
           if (countUnprovedCheckpoints((reason) => taken.dropped.get(reason)) > 0)
             knowsAllIds = false;
@@ -168,7 +178,9 @@ export const historyService = builtInService({
       await searchForPeers();
       enter("fetching");
       const hooks = { onTaken: count, isEnough: () => eventCount >= sizes().wanted };
-      await policy().fetchInitial((job, peers) => fetch(job, hooks, peers), sizes(), onlineNames());
+      const fetchJob = (job: PullJob, peers?: readonly string[]) => fetch(job, hooks, peers);
+      if (needsWholeHistory()) await fetchWholeHistory(fetchJob, sizes());
+      else await fetchLatestEvents(fetchJob, onlineNames());
       await retry(fetchCheckpoints, { ...backoffs.checkpoints, clock: nara });
     };
 
@@ -185,14 +197,14 @@ export const historyService = builtInService({
       const ownTeases = jobs.teases([me.name], sinceNs);
       const askedPeers = rankPeers().slice(0, ownTeases.budget.peers);
       const aboutOthers = [jobs.teases(askedPeers, sinceNs), jobs.missed(sizes(), sinceNs)];
-      const all = [ownTeases, ...aboutOthers.map(policy().aboutOthers)];
+      const all = [ownTeases, ...aboutOthers.map(forOthers)];
       await Promise.all(all.map((job) => fetch(job, { isEnough: () => gap !== thisGap })));
       if (gap === thisGap) gap = undefined;
     };
 
     /** Asks one or two neighbours with a long memory. */
     const syncInBackground = async (): Promise<void> => {
-      if (!settings.memory.backgroundSync || !policy().syncsInBackground) return;
+      if (!settings.memory.backgroundSync || !needsWholeHistory()) return;
       const withLongMemory = callableNames().filter(
         (name) => presence.neighbour(name)?.status.memoryMode !== "short",
       );
@@ -253,9 +265,10 @@ export const historyService = builtInService({
     /** @returns whether any neighbour has answered about this nara */
     const fetchClout = async (): Promise<boolean> => {
       const peers = rankPeers();
-      if (peers.length === 0 && !policy().waitsForMesh) return fetchCloutOnPlaza();
+      // A nara that relies on its guides waits for its tunnel instead.
+      if (peers.length === 0 && needsWholeHistory()) return fetchCloutOnPlaza();
       const answering = answeringPeers(await run(jobs.cloutOf(me.name, 0n), peers, cloutHooks));
-      await run(policy().aboutOthers(jobs.cloutOfAll()), answering, cloutHooks);
+      await run(forOthers(jobs.cloutOfAll()), answering, cloutHooks);
       return answering.length > 0;
     };
 

@@ -59,7 +59,7 @@ export function createPlazaExchange(nara: ServiceContext) {
     subjects: readonly string[],
     onAnswer = () => {},
   ): number => {
-    if (!nara.plazaIsOpen()) return 0;
+    if (!nara.plaza.isOpen()) return 0;
     const peers = neighbours.filter((name) => isValidPeerName(name) && name !== me);
     const shares = partitionSubjects(subjects, Math.min(peers.length, maxAsked));
     const nowMs = clock.monotonicMs();
@@ -90,11 +90,11 @@ export function createPlazaExchange(nara: ServiceContext) {
     const question = asked.get(payload.from);
     asked.delete(payload.from);
     if (question === undefined || clock.monotonicMs() - question.atMs > answerMs) {
-      nara.countDrop("stale");
+      nara.drops.count("stale");
       return;
     }
-    for (const [reason, count] of payload.drops) nara.countDrop(reason, count);
-    await nara.take(payload.events, { path: "ledger-response" });
+    for (const [reason, count] of payload.drops) nara.drops.count(reason, count);
+    await nara.intake.take(payload.events, { path: "ledger-response" });
     question.onAnswer();
   });
   return { ask };

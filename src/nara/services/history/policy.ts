@@ -1,12 +1,11 @@
 /**
- * What a nara fetches: the jobs for `pull`, and the two policies that choose among them. The numbers for the start
+ * What a nara fetches: the jobs for `pull`, and what it fetches after its start. The numbers for the start
  * and for the background are those of the reference (docs/reference/protocol/presence-and-life.md §3;
  * mesh-runtime-checkpoints.md §5, Boot sync).
  */
 import { eventKinds } from "../../events/sync-event.ts";
 import type { MemoryMode } from "../../identity/host.ts";
 import { withoutEvidence } from "../../sync/sync-request.ts";
-import type { GuidePolicy } from "../../trust/trust.ts";
 import { type PullBudget, type Pulled, type PullJob, peersWith } from "./pull.ts";
 
 /** How much a nara fetches after its start. */
@@ -112,7 +111,7 @@ export const jobs = {
 const maxEventsFromGuide = 500;
 
 /** Guides know nearly the same, so one is enough. The next peer is only asked if it fails. */
-const fromOnePeer = ({ query, budget }: PullJob): PullJob => ({
+export const fromOnePeer = ({ query, budget }: PullJob): PullJob => ({
   query,
   budget: { ...budget, peers: 1, spares: 10, parallel: 1 },
 });
@@ -124,53 +123,24 @@ export const latestFromGuide = ({ query, budget }: PullJob): PullJob =>
     budget,
   });
 
-export interface HistoryPolicy {
-  /**
-   * Fetches what a nara needs after its start, except checkpoints.
-   *
-   * @param fetch runs a job at the best informed peers, or at the given ones
-   * @param online the names of the online neighbours
-   */
-  fetchInitial(
-    fetch: (job: PullJob, peers?: readonly string[]) => Promise<Pulled>,
-    sizes: BootSizes,
-    online: readonly string[],
-  ): Promise<void>;
-  readonly checkpoints: PullJob;
-  /** Adapts a job that is not about this nara itself. */
-  aboutOthers(job: PullJob): PullJob;
-  readonly syncsInBackground: boolean;
-  /** Whether it waits for its tunnel instead of fetching its clout over the plaza. */
-  readonly waitsForMesh: boolean;
+/** Runs a job at the best informed peers, or at the given ones. */
+type Fetch = (job: PullJob, peers?: readonly string[]) => Promise<Pulled>;
+
+/** After the start of a nara that derives all lives from events. Guides do so too. */
+export async function fetchWholeHistory(fetch: Fetch, sizes: BootSizes): Promise<void> {
+  const sampled = await fetch(jobs.samples(sizes));
+  await fetch(jobs.history(sizes), peersWith(sampled, "partial"));
 }
 
-/** The nara derives all lives from events, so it needs the whole history, from several peers. Guides do so too. */
-const complete: HistoryPolicy = {
-  async fetchInitial(fetch, sizes) {
-    const sampled = await fetch(jobs.samples(sizes));
-    await fetch(jobs.history(sizes), peersWith(sampled, "partial"));
-  },
-  checkpoints: jobs.checkpoints(),
-  aboutOthers: (job) => job,
-  syncsInBackground: true,
-  waitsForMesh: false,
-};
-
-/** Guides tell the nara all lives and keys, so it fetches only the latest events, for its user to see. */
-const latest: HistoryPolicy = {
-  async fetchInitial(fetch, _sizes, online) {
-    // The greetings have the addresses of the neighbours, and the social events their clout.
-    for (const job of [jobs.greetings(online), jobs.recent(), jobs.cloutOfAll()]) {
-      await fetch(latestFromGuide(job));
-    }
-  },
-  checkpoints: fromOnePeer(jobs.checkpoints()),
-  aboutOthers: latestFromGuide,
-  syncsInBackground: false,
-  waitsForMesh: true,
-};
-
-export const historyPolicies = { complete, latest } satisfies Record<
-  GuidePolicy["history"],
-  HistoryPolicy
->;
+/**
+ * After the start of a nara whose guides tell it all lives and keys. It fetches only the latest
+ * events, for its user to see.
+ *
+ * @param online the names of the online neighbours
+ */
+export async function fetchLatestEvents(fetch: Fetch, online: readonly string[]): Promise<void> {
+  // The greetings have the addresses of the neighbours, and the social events their clout.
+  for (const job of [jobs.greetings(online), jobs.recent(), jobs.cloutOfAll()]) {
+    await fetch(latestFromGuide(job));
+  }
+}

@@ -52,7 +52,7 @@ async function pulled(
     };
     return { added, dropped: new Map(Object.entries(dropped)) };
   };
-  const nara = { mesh: { client: { fetchEvents } }, take } as unknown as ServiceContext;
+  const nara = { mesh: { client: { fetchEvents } }, intake: { take } } as unknown as ServiceContext;
   const job = { query, budget: { peers: 1, spares: 0, answers: 10, parallel: 1, ...budget } };
   const outcomes = pull(nara, job, ["alice", "bob", "carol", "dave"], hooks);
   await clock.pass({ minutes: 1 });

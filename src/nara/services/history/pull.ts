@@ -96,7 +96,7 @@ const minForged = 10;
 
 /** @param peers names, the most promising first */
 export async function pull(
-  nara: Pick<ServiceContext, "mesh" | "take"> & Partial<Pick<ServiceContext, "countDrop">>,
+  nara: Pick<ServiceContext, "mesh" | "intake" | "drops">,
   { query, budget }: PullJob,
   peers: readonly string[],
   hooks: PullHooks = {},
@@ -121,9 +121,9 @@ export async function pull(
     // A page also contains all events with the same time as its last event.
     const maxEvents = query.size + (query.mode === "page" ? maxSyncEvents : 0);
     if (ids.length > maxEvents) return { outcome: "failed" };
-    for (const [reason, count] of drops) nara.countDrop?.(reason, count);
+    for (const [reason, count] of drops) nara.drops.count(reason, count);
     const chosen = (await hooks.select?.(events, peer)) ?? events;
-    const taken = await takeMutex(() => nara.take(chosen, { path: "sync", from: peer }));
+    const taken = await takeMutex(() => nara.intake.take(chosen, { path: "sync", from: peer }));
     const step = stepAfter(query, request, answer.value, taken);
     if (step.outcome !== "failed") hooks.onTaken?.(taken, peer);
     return step;

@@ -16,11 +16,12 @@
 
 import * as v from "valibot";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
+import { accept } from "../../base/outcome.ts";
 import { waitAtMost } from "../../base/retry.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
 import { builtInService } from "../../runtime/service.ts";
-import { query } from "../../runtime/service-api.ts";
+import { command } from "../../runtime/service-api.ts";
 import { historyService } from "../history/history.ts";
 import { maxAnswerDelayMs } from "../presence/howdy-responder.ts";
 import { presenceService } from "../presence/presence.ts";
@@ -170,10 +171,14 @@ export const ownCloutService = builtInService({
       /** The clout that this nara gives itself; null while it is unknown. */
       views: { clout: () => view },
       commands: {
-        describeClout: query([], async () => {
-          const online = presence.neighbours().filter(isOnline);
-          const answers = await askGuidesAmong(online.map(({ name }) => name));
-          return cloutLadder(order(), answers, nara);
+        describeClout: command({
+          takes: [],
+          sends: false,
+          async run() {
+            const online = presence.neighbours().filter(isOnline);
+            const answers = await askGuidesAmong(online.map(({ name }) => name));
+            return accept(cloutLadder(order(), answers, nara));
+          },
         }),
       },
       /** All naras by their clout. This nara has the points of the view. */

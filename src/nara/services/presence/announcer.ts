@@ -81,7 +81,7 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
 
   /** Such a nara does not use the plaza, and sends its events only in zines. */
   const gossipsOnly = (): boolean => nara.settings.transport.mode() === "gossip";
-  const canSend = (): boolean => nara.plazaIsOpen() || gossipsOnly();
+  const canSend = (): boolean => nara.plaza.isOpen() || gossipsOnly();
 
   /** Notes that others have evidence now, and plans the next one. */
   const noteEvidence = (untilNextMs = evidenceDelayMs(random.fraction())): void => {
@@ -140,7 +140,7 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
     publishedBadges = ageBadgesIn(status.flair);
     const statusText = newspaperStatusText(status);
     const sent = nara.emit(newspaper, { from: me.name, status, statusText, signature: "" });
-    if (!sent.ok || !nara.plazaIsOpen()) return;
+    if (!sent.ok || !nara.plaza.isOpen()) return;
     publishedNickname = status.nickname;
     hasNewcomer = false;
   };
@@ -173,7 +173,7 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
     keptChau.renew();
     if (nara.mesh.address() === announcedAddress) return;
     cancelAddressChange = nara.after(addressSettledMs, () => {
-      if (nara.plazaIsOpen() && nara.mesh.address() !== announcedAddress) sendHeyThere();
+      if (nara.plaza.isOpen() && nara.mesh.address() !== announcedAddress) sendHeyThere();
     });
   };
 
@@ -187,7 +187,7 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
   };
 
   // Others believe a chau that this nara has not said, so it sends evidence.
-  nara.refuseFalse(chau, ({ payload, tsNs }) => {
+  nara.intake.refuseFalse(chau, ({ payload, tsNs }) => {
     // After later evidence, nobody believes the chau. It may be from before this nara's start.
     const isOutdated = lastEvidenceNs === undefined || tsNs < lastEvidenceNs;
     if (payload.From !== me.name || isOutdated) return undefined;
@@ -200,13 +200,13 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
     if (nara.settings.manners.readOnly || nara.mesh.address() !== "") return;
     if (mayPublishKey(name, 1)) publishNewspaper();
   });
-  nara.onPlazaOpen(join);
+  nara.plaza.onOpen(join);
   const stopWatchingMesh = nara.mesh.onChange(announceAddress);
 
   return {
     /** The machine slept. Others may think that this nara is gone, so it sends evidence. */
     woke(): void {
-      if (nara.plazaIsOpen()) breakSilence();
+      if (nara.plaza.isOpen()) breakSilence();
     },
     /** A newcomer has sent a hey_there. Only a newspaper can tell it the nickname of this nara. */
     neighbourArrived(): void {
@@ -214,7 +214,7 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
     },
     /** To be called each second. Publishes a newspaper if others lack the nickname, and its pause is over. */
     shareNickname(nickname: string): void {
-      if (publishedNickname === undefined || !nara.plazaIsOpen()) return;
+      if (publishedNickname === undefined || !nara.plaza.isOpen()) return;
       const isChanged = nickname !== publishedNickname;
       if (!isChanged && !(hasNewcomer && nickname !== "")) return;
       const crowd = isChanged ? 0 : neighbourhood.all().filter(isOnline).length;

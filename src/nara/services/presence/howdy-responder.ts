@@ -165,7 +165,7 @@ export function createHowdyResponder(
     },
   });
   // Others may have forgotten the id of this nara.
-  nara.onPlazaOpen(() => {
+  nara.plaza.onOpen(() => {
     hasSent = false;
   });
 

@@ -59,7 +59,7 @@ export function handleMessages(
 
   const withCheckedTrend = (status: NaraStatus): NaraStatus => {
     const checked = withoutBadTrend(status);
-    if (checked !== status) nara.countDrop("invalid");
+    if (checked !== status) nara.drops.count("invalid");
     return { ...checked, observations: null };
   };
 
@@ -147,7 +147,7 @@ export function handleMessages(
     if (isLatest && !sendsEvidence(from)) lives.takeContact(from, nowMs());
     if (lives.lifeOf(from).online !== "ONLINE") {
       if (neighbourhood.get(from) === undefined) newspaperMemory.forget(from);
-      nara.countDrop("stale");
+      nara.drops.count("stale");
       return;
     }
     // The signature covers the whole Status, and only a newspaper may tell a nickname.
@@ -164,7 +164,7 @@ export function handleMessages(
   nara.on(heyThere, onHeyThere);
   nara.on(howdy, (message) => {
     const reason = onHowdy(message);
-    if (reason !== undefined) nara.countDrop(reason);
+    if (reason !== undefined) nara.drops.count(reason);
   });
   nara.on(newspaper, onNewspaper);
   nara.on(chau, onChau);

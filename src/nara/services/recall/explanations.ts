@@ -15,11 +15,12 @@ import { foldInput, type Life, type LifeInput, type Lives, lifeFrom } from "../.
 import { pastFromReports } from "../../life/past.ts";
 import { reportedUptime, reportsAbout } from "../../life/reports.ts";
 import type { ReaderDeps } from "../../runtime/service.ts";
+import type { Intake } from "../../trust/intake.ts";
 import { entryOf } from "./event-entries.ts";
 
 type ExplanationDeps = ReaderDeps<
-  "arrivalOf" | "clock" | "ignoredTeases" | "ledger" | "lives" | "projections" | "texts"
->;
+  "clock" | "ignoredTeases" | "ledger" | "lives" | "projections" | "texts"
+> & { readonly intake: Pick<Intake, "arrivalOf"> };
 
 /** The beliefs about a nara that can be explained. */
 export type Belief = "online" | "start-time" | "restarts" | "last-restart" | "uptime" | "clout";
@@ -86,7 +87,8 @@ export function explainEvent(id: string, nara: ExplanationDeps) {
     /** Naras that vouch for an unsigned event. */
     vouchers: nara.ledger.trustOf(id)?.vouchers ?? [],
     /** How it arrived. Undefined if the nara has forgotten that. */
-    arrival: event.emitter === nara.me.name ? ({ path: "own" } as const) : nara.arrivalOf(id),
+    arrival:
+      event.emitter === nara.me.name ? ({ path: "own" } as const) : nara.intake.arrivalOf(id),
     /** The beliefs about its actor and its target that are based on it. */
     effects: [...new Set([actorOf(event), targetOf(event)])].flatMap((about) =>
       explain(about, 0, nara).flatMap(({ belief, reasons }) => {

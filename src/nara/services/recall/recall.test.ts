@@ -33,7 +33,7 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
     lives,
     projections,
     ignoredTeases,
-    arrivalOf: () => ({ path: "zine" as const, from: "bob" }),
+    intake: { arrivalOf: () => ({ path: "zine" as const, from: "bob" }) },
   };
   return {
     clock,

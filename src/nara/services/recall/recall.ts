@@ -4,6 +4,7 @@
  */
 
 import * as v from "valibot";
+import { accept } from "../../base/outcome.ts";
 import { wholeNumber } from "../../base/schemas.ts";
 import type { Texts } from "../../base/texts.ts";
 import { hasWords } from "../../codec/written-text.ts";
@@ -11,7 +12,7 @@ import type { EventKindName, SyncEvent } from "../../events/sync-event.ts";
 import type { MemoryMode } from "../../identity/host.ts";
 import type { ForgetReason, Ledger } from "../../ledger/ledger.ts";
 import { builtInService, type ReaderDeps } from "../../runtime/service.ts";
-import { query, shortText } from "../../runtime/service-api.ts";
+import { command, query, shortText } from "../../runtime/service-api.ts";
 import { coordinatesService } from "../coordinates/coordinates.ts";
 import { ownCloutService } from "../own-clout/own-clout.ts";
 import { acquaintance, distances, lifeViewOf } from "./details.ts";
@@ -46,6 +47,7 @@ export const recallService = builtInService({
   setup(nara, { coordinates, ownClout }) {
     nara.ledger.onAdd(nara.viewChanged);
     nara.ledger.onForget(nara.viewChanged);
+    nara.settings.onMemoryChange(nara.viewChanged);
     return {
       views: { memory: () => memoryView(nara.ledger, nara.settings.memory.mode) },
       commands: {
@@ -56,9 +58,12 @@ export const recallService = builtInService({
           explainBeliefs(name, agoMs, nara),
         ),
         listDistances: query([], () => distances(coordinates.place(), nara.neighbours())),
-        describeAcquaintance: query([shortText], async (name: string) =>
-          acquaintance(name, await ownClout.opinionOf(name), nara),
-        ),
+        describeAcquaintance: command({
+          takes: [shortText],
+          sends: false,
+          run: async (name: string) =>
+            accept(acquaintance(name, await ownClout.opinionOf(name), nara)),
+        }),
         describeLife: query([shortText], (name: string) =>
           lifeViewOf(name, ownClout.order(), nara),
         ),

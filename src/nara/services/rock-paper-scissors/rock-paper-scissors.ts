@@ -84,7 +84,7 @@ export const rockPaperScissorsService = builtInService({
       const { game, hand: mine } = state.mine;
       // With a `game` of its own choice, the opponent could open one seal in several ways.
       const theirs = shown && unseal(state.theirId, state.theirSeal, { ...shown, game });
-      if (shown !== undefined && theirs === undefined) nara.countDrop("broken_seal");
+      if (shown !== undefined && theirs === undefined) nara.drops.count("broken_seal");
       const outcome = theirs === undefined ? "forfeited" : compareHands(mine, theirs);
       // A challenged nara chooses its hand by itself, so only the challenger's user has played.
       const isChallenger = challenged.has(name);
@@ -121,7 +121,7 @@ export const rockPaperScissorsService = builtInService({
 
     nara.answer(challenge, ({ from, fromId, payload: { game, seal } }) => {
       const isBusy = isPlaying(from) || openGames.size >= maxOpenGames;
-      if (isBusy) nara.countDrop("rate_limited");
+      if (isBusy) nara.drops.count("rate_limited");
       if (isBusy || nara.isQuiet()) return { game, seal: "" };
       const hand = chooseHand(nara.personality, random.fraction());
       const state = { mine: { game, hand, nonce: randomText() }, theirId: fromId, theirSeal: seal };
@@ -132,7 +132,7 @@ export const rockPaperScissorsService = builtInService({
 
     nara.answer(reveal, ({ from, payload }) => {
       const state = openGames.get(from);
-      if (state?.mine.game !== payload.game) return void nara.countDrop("stale");
+      if (state?.mine.game !== payload.game) return void nara.drops.count("stale");
       openGames.delete(from);
       finish(from, state, payload);
       return state.mine;

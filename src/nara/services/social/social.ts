@@ -120,7 +120,7 @@ export const socialService = builtInService({
     ): Promise<Outcome<TeaseDelivery>> => {
       const { target, reason } = payload;
       if (!teaseBudget.take()) {
-        nara.countDrop("rate_limited");
+        nara.drops.count("rate_limited");
         return refuse(nara.texts().refusals.tooManyTeases);
       }
       teasing.add(target);
@@ -173,8 +173,7 @@ export const socialService = builtInService({
       // Without a Status, the target may be a browser nara. The tease then waits for its first newspaper.
       const isIdentified = hasToldStatus(after);
       const isBrowserNara = isIdentified && !isExpectedToStayOnline(after);
-      // Residents tease their visitors only with the jokes of their characters (server/residents/troupe.ts).
-      if (isBrowserNara && nara.trust.tierOf(me.name) === "guide") return;
+      if (isBrowserNara && !nara.trust.policy().teasesBrowserNaras) return;
       const chooseReason = isBrowserNara ? randomTeaseReason : teaseReason;
       const reason = chooseReason(nara.identity, occasionFor(before, after));
       if (reason === undefined || isRepeatedRemark(reason, after)) return;

@@ -56,7 +56,6 @@ function startAmong(...names: readonly string[]) {
         confidantClient,
         candidates,
         askPlaza() {},
-        onRecovered() {},
         onChange() {},
       }),
     }),

@@ -10,6 +10,7 @@ import { maxNoteBytes } from "../../base/limits.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
+import { backoffMs } from "../../base/retry.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { ConfidantClient, ReturnedNote } from "./messages.ts";
@@ -48,8 +49,6 @@ interface OwnNoteDeps {
   candidates(): readonly Candidate[];
   /** Asks everybody on the plaza for the note. */
   askPlaza(): void;
-  /** A copy was received. @param count readable copies so far; 0 if this one is unreadable */
-  onRecovered(count: number): void;
   onChange(): void;
 }
 
@@ -61,7 +60,7 @@ type MeshLink = "lost" | "new" | "ready";
 /** The hey_there is sent within 5 s, and howdys follow within 3 s. A new address is announced after 6 s. */
 const knownAfterMs = 8500;
 /** Confidants try for this long to send the note back. A search without enough answers is repeated for twice as long. */
-const firstSearchMs = 45_000;
+const searchBackoff = { firstMs: 45_000 };
 /** A nara without room is asked again later than one that did not answer. */
 const pauseMs = { refused: 600_000, silent: 60_000 };
 /** After a failure, the next nara is tried after this time. */
@@ -82,7 +81,6 @@ export function createOwnNote(deps: OwnNoteDeps) {
   const earlySenders = new Set<string>();
   /** All answers are newer than this, so an older hey_there changes nothing. */
   let allDoubtedAtMs = clock.monotonicMs();
-  let receivedCopies = 0;
   let onKept = (): void => {};
   let cancelReady: Cancel | undefined;
   let cancelSearch: Cancel | undefined;
@@ -102,7 +100,6 @@ export function createOwnNote(deps: OwnNoteDeps) {
     if (notes.note === undefined && phase === "searching") phase = "recovering";
     const before = notes;
     notes = withCopy(notes, copy);
-    if (notes.note !== before.note) receivedCopies = 0;
     return notes !== before;
   };
 
@@ -189,7 +186,6 @@ export function createOwnNote(deps: OwnNoteDeps) {
     const opened = nara.open(given);
     if (!opened.ok) {
       nara.log.error(`the note that ${from} sent back cannot be decrypted: ${opened.refusal}`);
-      if (receivedCopies === 0) deps.onRecovered(0);
       return { is: "empty", atMs };
     }
     const copy = readNote(opened.value, me.id, given.storedAtS);
@@ -198,17 +194,15 @@ export function createOwnNote(deps: OwnNoteDeps) {
       return { is: "empty", atMs };
     }
     if (takeCopy(copy.value)) void storeOnDevice();
-    const version = copy.value.savedAtMs;
-    if (version === notes.note?.savedAtMs) deps.onRecovered(++receivedCopies);
-    return { is: "holding", version, atMs };
+    return { is: "holding", version: copy.value.savedAtMs, atMs };
   };
 
-  const search = (durationMs: number): void => {
+  const search = (retries: number): void => {
     if (phase !== "settled" && !hasAllKeepers(situation())) deps.askPlaza();
-    cancelSearch = nara.after(durationMs, () => {
+    cancelSearch = nara.after(backoffMs(searchBackoff, retries), () => {
       if (phase === "searching" && (link !== "ready" || !isSearchAnswered(situation()))) {
         for (const peer of peers.values()) if (peer.state.is === "paused") doubt(peer);
-        search(2 * durationMs);
+        search(retries + 1);
       } else {
         if (phase === "searching")
           nara.log.info(
@@ -286,7 +280,7 @@ export function createOwnNote(deps: OwnNoteDeps) {
       if (link === "new") {
         cancelReady = nara.after(knownAfterMs, () => {
           link = "ready";
-          if (cancelSearch === undefined) search(firstSearchMs);
+          if (cancelSearch === undefined) search(0);
           step();
         });
       }

@@ -16,9 +16,8 @@
  */
 
 import * as v from "valibot";
-import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
-import { accept, refuse } from "../../base/outcome.ts";
+import { refuse } from "../../base/outcome.ts";
 import { chau, heyThere } from "../../events/presence.ts";
 import { social } from "../../events/social.ts";
 import { reachableNeighbours } from "../../neighbours/neighbour.ts";
@@ -30,7 +29,7 @@ import {
   builtInService,
   type ServiceContext,
 } from "../../runtime/service.ts";
-import { command } from "../../runtime/service-api.ts";
+import { command, query } from "../../runtime/service-api.ts";
 import { createKeeper, createNoteReturns, maxOwners, responseOf } from "./keeper.ts";
 import {
   createConfidantClient,
@@ -78,16 +77,15 @@ export const stashService = builtInService({
     const nowS = (): number => secondsOf(clock.nowNs());
     const returns = createNoteReturns(nara, keeper);
     nara.onErased(keeper.delete);
-    const recoveries = createListeners<number>(nara.log);
+    settings.onMemoryChange(nara.viewChanged);
     const own = createOwnNote({
       nara,
       mayHaveNote: settings.mayHaveNote,
       confidantClient: createConfidantClient(nara),
       candidates,
       askPlaza() {
-        if (nara.plazaIsOpen()) nara.emit(stashRefresh, { owner_id: me.id, owner: me.name });
+        if (nara.plaza.isOpen()) nara.emit(stashRefresh, { owner_id: me.id, owner: me.name });
       },
-      onRecovered: recoveries.notify,
       onChange: nara.viewChanged,
     });
     const confidants = () => keepers(own.situation()).map(({ name }) => name);
@@ -100,7 +98,7 @@ export const stashService = builtInService({
       const outcome = keeper.store(owner, message.payload, nowS());
       const ack = { owner_id, stored_at: nowS(), success: outcome.ok };
       if (!outcome.ok) {
-        nara.countDrop(outcome.refusal.reason);
+        nara.drops.count(outcome.refusal.reason);
         nara.log.info(`refuses the note of ${owner.name}: ${outcome.refusal.why}`);
         return { ...ack, reason: outcome.refusal.why };
       }
@@ -114,13 +112,13 @@ export const stashService = builtInService({
       const { owner_id, request_id } = message.payload;
       const isOwn =
         whyRequestIsInvalid(message.payload) === undefined && owner_id === message.fromId;
-      if (!isOwn) nara.countDrop(owner_id === "" ? "invalid" : "not_its_author");
+      if (!isOwn) nara.drops.count(owner_id === "" ? "invalid" : "not_its_author");
       const kept = isOwn ? keeper.of(message.from) : undefined;
       return responseOf(owner_id, request_id, kept);
     });
 
     nara.on(stashRefresh, ({ payload, from, fromId }) => {
-      if (payload.owner_id !== fromId) nara.countDrop("not_its_author");
+      if (payload.owner_id !== fromId) nara.drops.count("not_its_author");
       else returns.push(from);
     });
 
@@ -139,7 +137,7 @@ export const stashService = builtInService({
 
     nara.on(stashResponse, (message) => {
       const given = readReturnedNote(message.payload);
-      if (message.payload.owner_id !== me.id) nara.countDrop("not_for_me");
+      if (message.payload.owner_id !== me.id) nara.drops.count("not_for_me");
       else if (given !== undefined) own.receiveCopy(given, message.from);
     });
 
@@ -160,8 +158,6 @@ export const stashService = builtInService({
       write: own.write,
       note: own.note,
       figures,
-      /** The `stash:recovered` of the specification. The listener gets the number of copies that could be decrypted. */
-      onRecovered: recoveries.add,
       /** Whether this nara keeps a note for the nara with this name. */
       keepsNoteOf,
       views: {
@@ -195,15 +191,11 @@ export const stashService = builtInService({
               : own.write(text, "device"),
         }),
         /** `earlier` is an older version that the user has not replaced. */
-        readNote: command({
-          takes: [],
-          sends: false,
-          run: () => accept({ note: own.note(), earlier: own.earlier() }),
-        }),
+        readNote: query([], () => ({ note: own.note(), earlier: own.earlier() })),
       },
       start() {
         const cancelStart = nara.after(withoutPlazaMs, own.connectionChanged);
-        nara.onPlazaOpen(() => {
+        nara.plaza.onOpen(() => {
           cancelStart();
           own.connectionChanged();
         });
