@@ -6,6 +6,8 @@
 export interface ByteQueue {
   /** How many bytes are in the queue. */
   length(): number;
+  /** The memory that the queue retains, including unused space and the objects of its blocks. */
+  retainedBytes(): number;
   /** Adds bytes. The caller must not change them afterwards: they may not be copied. */
   push(piece: Uint8Array): void;
   /** The byte at this index, without removing it. Undefined after the end. */
@@ -29,11 +31,23 @@ const smallestBlockBytes = 64;
 const largestBlockBytes = 64 * 1024;
 /** From this size on, the memory for one more object does not matter. */
 const minUncopiedBytes = 4 * 1024;
+const bytesPerBlock = 256;
+
+const memoryOf = ({ bytes }: Block): number => bytes.buffer.byteLength + bytesPerBlock;
 
 export function createByteQueue(): ByteQueue {
-  let blocks: Block[] = [];
+  const blocks: Block[] = [];
   let length = 0;
+  let retainedBytes = 0;
 
+  const append = (bytes: Uint8Array, end: number, isOwnMemory: boolean): void => {
+    const block = { bytes, start: 0, end, isOwnMemory };
+    blocks.push(block);
+    retainedBytes += memoryOf(block);
+  };
+  const removeFirst = (count: number): void => {
+    for (const block of blocks.splice(0, count)) retainedBytes -= memoryOf(block);
+  };
   const copyIn = (piece: Uint8Array): void => {
     const last = blocks.at(-1);
     const freeBytes = last?.isOwnMemory ? last.bytes.length - last.end : 0;
@@ -48,7 +62,7 @@ export function createByteQueue(): ByteQueue {
     const size = Math.max(smallestBlockBytes, rest.length, Math.min(length, largestBlockBytes));
     const bytes = new Uint8Array(size);
     bytes.set(rest);
-    blocks.push({ bytes, start: 0, end: rest.length, isOwnMemory: true });
+    append(bytes, rest.length, true);
   };
   /**
    * Frees the unused part of the last block. Call it when nothing more will be added to that block.
@@ -56,11 +70,13 @@ export function createByteQueue(): ByteQueue {
   const trimLast = (): void => {
     const last = blocks.at(-1);
     if (last === undefined || !last.isOwnMemory || last.end * 2 >= last.bytes.length) return;
+    retainedBytes -= last.bytes.length - last.end;
     last.bytes = last.bytes.slice(0, last.end);
   };
 
   return {
     length: () => length,
+    retainedBytes: () => retainedBytes,
     push: (piece) => {
       if (piece.length === 0) return;
       // Most bodies arrive in one piece, so the first one is worth an object of its own.
@@ -68,7 +84,7 @@ export function createByteQueue(): ByteQueue {
         trimLast();
         // Not a `Buffer`, because its `slice` does not copy.
         const bytes = new Uint8Array(piece.buffer, piece.byteOffset, piece.length);
-        blocks.push({ bytes, start: 0, end: bytes.length, isOwnMemory: false });
+        append(bytes, bytes.length, false);
       } else copyIn(piece);
       length += piece.length;
     },
@@ -88,7 +104,7 @@ export function createByteQueue(): ByteQueue {
       if (first.end - first.start >= size) {
         const taken = first.bytes.subarray(first.start, first.start + size);
         first.start += size;
-        if (first.start === first.end) blocks.shift();
+        if (first.start === first.end) removeFirst(1);
         return taken;
       }
       const taken = new Uint8Array(size);
@@ -102,11 +118,11 @@ export function createByteQueue(): ByteQueue {
         if (block.start < block.end) break;
         used += 1;
       }
-      blocks = blocks.slice(used);
+      removeFirst(used);
       return taken;
     },
     clear: () => {
-      blocks = [];
+      removeFirst(blocks.length);
       length = 0;
     },
   };

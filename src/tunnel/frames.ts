@@ -97,15 +97,20 @@ export function validateHead(head: RequestHead | ResponseHead): string | undefin
   }
   if (head.fields.length > maxFields) return "too many headers";
   const seen = new Set<string>();
-  let bytes = formatStartLines(head).length;
   for (const [name, value] of head.fields) {
     if (!fieldNameForm.test(name)) return "not a header name";
     if (!fieldValueForm.test(value)) return "not a header value";
     if (seen.has(name)) return "the same header twice";
     seen.add(name);
-    bytes += name.length + value.length + 2;
   }
-  return bytes > maxHeadBytes ? "a head that is too large" : undefined;
+  return headLength(head) > maxHeadBytes ? "a head that is too large" : undefined;
+}
+
+/** The number of bytes that a head takes in a frame. */
+export function headLength(head: RequestHead | ResponseHead): number {
+  let length = formatStartLines(head).length;
+  for (const [name, value] of head.fields) length += name.length + value.length + 2;
+  return length;
 }
 
 /** A head must have passed {@link validateHead}. */

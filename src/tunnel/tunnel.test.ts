@@ -103,7 +103,8 @@ test("all incomplete bodies together take no more memory than the largest one", 
   }
   await deliver();
   expect(relay.served).toHaveLength(8);
-  expect(relay.state.peakBytes).toBeLessThanOrEqual(4 * mb);
+  // Heads and bookkeeping are charged too.
+  expect(relay.state.peakBytes).toBeLessThanOrEqual(1.01 * 4 * mb);
 });
 
 test("a body that is too large is refused at its head, and the rest is not sent", async () => {
@@ -240,6 +241,62 @@ test.each<[string, readonly TunnelFrame[]]>([
   void relay.request(0);
   for (const frame of frames) relay.tunnel.receive(encodeFrame(frame));
   expect(relay.state.closeReason).toBe(reason);
+});
+
+const largeFields = [["x-nara-a", "a".repeat(16_000)]] as const;
+
+test.each<TunnelFrame>([
+  {
+    type: "request",
+    id: 1,
+    head: { ...head, fields: largeFields },
+    body: bytesOf(0),
+    chunkedBytes: 1,
+  },
+  {
+    type: "response",
+    id: 2,
+    head: { ...ok, fields: largeFields },
+    body: bytesOf(0),
+    chunkedBytes: 1,
+  },
+])("the head of an unfinished $type is charged before any chunk arrives", (frame) => {
+  const [withMemory, withoutMemory] = [createPair().relay, createPair(16_000).relay];
+  for (const relay of [withMemory, withoutMemory]) {
+    void relay.request(0);
+    relay.tunnel.receive(encodeFrame(frame));
+  }
+  expect(withMemory.state.chargedBytes).toBeGreaterThan(16_000);
+  expect(withoutMemory.state.chargedBytes).toBe(0);
+  expect(withoutMemory.unsent.at(-1)).toEqual(
+    encodeFrame({ type: "cancel", id: frame.id, reason: "busy" }),
+  );
+});
+
+test("a tiny chunk is charged with the block that is allocated for it", () => {
+  const { relay } = createPair();
+  for (const frame of [request(1, mb), chunk(1, maxChunkBytes), chunk(1, 1)])
+    relay.tunnel.receive(encodeFrame(frame));
+  expect(relay.state.chargedBytes).toBeGreaterThan(2 * maxChunkBytes);
+});
+
+test("no body keeps the read buffer of the socket in memory", () => {
+  const { relay } = createPair();
+  const readBuffer = new Uint8Array(2 * maxChunkBytes);
+  const small: TunnelFrame = { type: "request", id: 3, head, body: bytesOf(10), chunkedBytes: 0 };
+  for (const frame of [
+    request(1, maxChunkBytes + 1),
+    chunk(1, maxChunkBytes),
+    small,
+    chunk(1, 1),
+  ]) {
+    const bytes = encodeFrame(frame);
+    readBuffer.set(bytes);
+    relay.tunnel.receive(readBuffer.subarray(0, bytes.length));
+    readBuffer.fill(0);
+  }
+  const large = new Uint8Array([...bytesOf(maxChunkBytes), ...bytesOf(1)]);
+  expect(relay.served.map(({ body }) => body)).toEqual([bytesOf(10), large]);
 });
 
 test("random frames never throw, and leave no memory and no open request behind", async () => {

@@ -16,6 +16,7 @@ import {
   type CancelReason,
   decodeFrame,
   encodeFrame,
+  headLength,
   type MessageFrame,
   maxChunkBytes,
   type RequestHead,
@@ -96,8 +97,8 @@ export interface TunnelDeps {
   /** Handles the requests of the other end. */
   serve(...call: Required<Parameters<Call>>): Promise<CallResult>;
   /**
-   * Accounts for incomplete incoming bodies and for unsent responses. The body of an outgoing request belongs
-   * to its caller.
+   * Accounts for all that the tunnel retains: incomplete incoming messages with their heads, and unsent
+   * responses. An outgoing request belongs to its caller, and a complete incoming one to `serve`.
    *
    * @param bytes negative when they are released
    * @returns false if there is no memory for them. Then their exchange is cancelled, which releases them
@@ -114,12 +115,29 @@ interface Exchange extends CancelToken {
   readonly stopTimer: Cancel;
   chargedBytes: number;
   /** The message whose chunks are arriving. */
-  incoming: { readonly frame: MessageFrame; readonly body: ByteQueue } | undefined;
+  incoming: IncomingMessage | undefined;
 }
+
+interface IncomingMessage {
+  readonly head: RequestHead | ResponseHead;
+  readonly bodyLength: number;
+  readonly body: ByteQueue;
+}
+
+/** What the objects and the timer of an exchange take, and the objects of one header. */
+const bytesPerExchange = 2048;
+const bytesPerField = 128;
+/** A view may keep this many other bytes of its buffer in memory. */
+const maxPinnedBytes = 512;
 
 const noBytes = new Uint8Array();
 const isLarge = (body: Uint8Array): boolean => body.length > tunnelLimits.inlineBodyBytes;
-const bodyLengthOf = ({ body, chunkedBytes }: MessageFrame): number => body.length + chunkedBytes;
+const memoryOf = ({ head, body }: IncomingMessage): number =>
+  headLength(head) + bytesPerField * head.fields.length + body.retainedBytes();
+
+/** Copies a view that would keep a larger buffer in memory, such as the read buffer of the socket. */
+const unpinned = (view: Uint8Array): Uint8Array =>
+  view.buffer.byteLength - view.length > maxPinnedBytes ? new Uint8Array(view) : view;
 
 export function createTunnel(deps: TunnelDeps): Tunnel {
   const { clock, socket } = deps;
@@ -182,14 +200,16 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
     send({ type: "cancel", id: exchange.id, reason });
   }
 
-  function charge(exchange: Exchange, bytes: number): boolean {
-    exchange.chargedBytes += bytes;
-    return deps.charge?.(bytes) ?? true;
+  /** Sets the bytes that an exchange retains now. False if there is no memory for them. */
+  function retain(exchange: Exchange, bytes: number): boolean {
+    const moreBytes = bytes - exchange.chargedBytes;
+    exchange.chargedBytes = bytes;
+    return moreBytes === 0 || (deps.charge?.(moreBytes) ?? true);
   }
 
   function release(exchange: Exchange): void {
     exchange.incoming = undefined;
-    if (exchange.chargedBytes > 0) charge(exchange, -exchange.chargedBytes);
+    retain(exchange, 0);
   }
 
   function sendMessage(exchange: Exchange, head: RequestHead | ResponseHead, whole: Uint8Array) {
@@ -224,7 +244,8 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
     if (!result.ok) return cancel(exchange, result.refusal);
     const { head, body } = result.value;
     if (validateHead(head) !== undefined) cancel(exchange, "failed");
-    else if (isLarge(body) && !charge(exchange, body.length)) cancel(exchange, "busy");
+    else if (isLarge(body) && !retain(exchange, bytesPerExchange + body.length))
+      cancel(exchange, "busy");
     else sendMessage(exchange, head, body);
   }
 
@@ -236,28 +257,30 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
     onMessage(open(id, tunnelLimits.requestBodyBytes), frame);
   }
 
-  function onMessage(exchange: Exchange, frame: MessageFrame) {
-    if (bodyLengthOf(frame) > exchange.maxIncomingBytes) return cancel(exchange, "too large");
-    if (frame.chunkedBytes === 0) return deliver(exchange, frame, frame.body);
-    exchange.incoming = { frame, body: createByteQueue() };
-    onChunk(exchange, frame.body);
+  function onMessage(exchange: Exchange, { head, body, chunkedBytes }: MessageFrame) {
+    const bodyLength = body.length + chunkedBytes;
+    if (bodyLength > exchange.maxIncomingBytes) return cancel(exchange, "too large");
+    if (chunkedBytes === 0) return deliver(exchange, head, body);
+    exchange.incoming = { head, bodyLength, body: createByteQueue() };
+    onChunk(exchange, body);
   }
 
   function onChunk(exchange: Exchange, bytes: Uint8Array) {
-    if (exchange.incoming === undefined) return close("a chunk at the wrong time");
-    const { frame, body } = exchange.incoming;
-    body.push(bytes);
-    if (body.length() > bodyLengthOf(frame)) close("a body that is longer than announced");
-    else if (body.length() === bodyLengthOf(frame))
-      deliver(exchange, frame, body.take(body.length()));
-    else if (!charge(exchange, bytes.length)) cancel(exchange, "busy");
+    const { incoming } = exchange;
+    if (incoming === undefined) return close("a chunk at the wrong time");
+    const { head, bodyLength, body } = incoming;
+    body.push(unpinned(bytes));
+    if (body.length() > bodyLength) close("a body that is longer than announced");
+    else if (body.length() === bodyLength) deliver(exchange, head, body.take(bodyLength));
+    else if (!retain(exchange, bytesPerExchange + memoryOf(incoming))) cancel(exchange, "busy");
     else if (exchange.callerToken?.onProgress?.(body.length()) === false) cancel(exchange, "busy");
   }
 
-  function deliver(exchange: Exchange, frame: MessageFrame, body: Uint8Array): void {
+  function deliver(exchange: Exchange, head: RequestHead | ResponseHead, bytes: Uint8Array): void {
+    const body = unpinned(bytes);
     release(exchange);
-    if (frame.type === "response") finish(exchange, accept({ head: frame.head, body }));
-    else void deps.serve(frame.head, body, exchange).then((result) => respond(exchange, result));
+    if ("status" in head) finish(exchange, accept({ head, body }));
+    else void deps.serve(head, body, exchange).then((result) => respond(exchange, result));
   }
 
   function onFrame(frame: TunnelFrame) {

@@ -235,8 +235,8 @@ function openTunnel(
   connection.send(welcomeText(welcome));
   if (!connection.isOpen()) return undefined;
   const { source } = connection;
-  const holdBodies = source.hold();
-  let bodyBytes = 0;
+  const hold = source.hold();
+  let retainedBytes = 0;
   const tunnel = createTunnel({
     side: "relay",
     clock,
@@ -247,8 +247,8 @@ function openTunnel(
     },
     // Strangers can ask a nara for large responses. That must not cost its client IP any connections.
     charge(bytes) {
-      bodyBytes += bytes;
-      return holdBodies(bodyBytes) && (bytes < 0 || source.hasSpareMemory());
+      retainedBytes += bytes;
+      return hold(retainedBytes) && (bytes < 0 || source.hasSpareMemory());
     },
     async serve(head, body, token) {
       if (!source.mayRequest()) return refuse("busy");
