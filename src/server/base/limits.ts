@@ -25,6 +25,8 @@ export const limits = {
     requests: { perSecond: 500, burst: 25_000 },
     /** What it publishes on all plazas. A message counts 1 KB more, and once for every 100 readers. */
     publishedBytes: { perSecond: 128 * kb, burst: 8 * mb },
+    /** Its messages that wait for the broker of `--plaza`. Further ones are dropped. */
+    uplinkBytes: 512 * kb,
     /** Processor time that the server needs to read its bytes. Above it, the source loses all connections. */
     readingMs: { perSecond: 300, burst: 600 },
     /** Its part of mesh addresses, places on a plaza, link codes and in-memory tables. */

@@ -10,7 +10,7 @@ import { createServer, type Server } from "node:net";
 import { LRUCache } from "lru-cache";
 import { leftReason } from "../../adapters/plaza/mqtt-plaza.ts";
 import { keptChauTopic } from "../../adapters/server-connection.ts";
-import type { PlazaAttempt, PlazaLink, PlazaQos } from "../../nara/base/ports.ts";
+import type { PlazaAttempt, PlazaLink } from "../../nara/base/ports.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { chauTopic } from "../../nara/events/presence.ts";
@@ -64,8 +64,8 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
   let isStopped = false;
 
   const trouble = (): string => (isStopped ? goingAwayText : (uplink?.trouble() ?? ""));
-  const publish = (topic: string, payload: Uint8Array, qos: PlazaQos): boolean =>
-    uplink?.publish(topic, payload, qos) ?? broker.publish(topic, payload);
+  const publish: Uplink["publish"] = (topic, payload, qos, network) =>
+    uplink?.publish(topic, payload, qos, network) ?? broker.publish(topic, payload);
   const chaus = createKeptChaus({
     ...deps,
     village: place,
@@ -164,7 +164,7 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
           return { code: "payloadFormatInvalid", reason: "a message that stops Go naras" };
         if (!mayRequestEvents(topic))
           return { code: "quotaExceeded", reason: "too many requests for events" };
-        if (publish(topic, payload, qos)) return undefined;
+        if (publish(topic, payload, qos, source.network)) return undefined;
         return { code: "quotaExceeded", reason: "more than the plaza can carry now" };
       },
       keepChau(chau) {
@@ -173,7 +173,7 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
         // A reader has no tunnel. So only its new chau tells its earlier server that it is back.
         if (!isOfWebsite || uplink === undefined)
           void chaus.cancelByLater(client.keptChau, mayVerify);
-        else if (mayVerify()) publish(keptChauTopic, utf8(client.keptChau), 0);
+        else if (mayVerify()) publish(keptChauTopic, utf8(client.keptChau), 0, source.network);
       },
     });
   };

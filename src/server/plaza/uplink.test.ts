@@ -11,8 +11,8 @@ function startWithSlowBroker() {
         confirm = resolve;
       }),
   });
-  const flood = (topic: string): readonly boolean[] =>
-    Array.from({ length: 40 }, () => sender.publish(topic, new Uint8Array(100_000), 0));
+  const flood = (topic: string, network?: string): readonly boolean[] =>
+    Array.from({ length: 40 }, () => sender.publish(topic, new Uint8Array(100_000), 0, network));
   const read = async (): Promise<void> => {
     confirm();
     await new Promise(setImmediate);
@@ -32,6 +32,15 @@ test("a slow broker gets the next message only when it has read a full window", 
   expect(topics).toHaveLength(1);
   await read();
   expect(topics).toHaveLength(2);
+});
+
+test("one client IP delays others by only a few messages, and may send again when they have left", async () => {
+  const { sender, topics, flood, read } = startWithSlowBroker();
+  flood("eve", "192.0.2.1");
+  expect(sender.publish("alice", new Uint8Array(500), 0, "192.0.2.2")).toBe(true);
+  for (let count = 0; count < 8; count++) await read();
+  expect(topics.at(-1)).toBe("alice");
+  expect(flood("eve", "192.0.2.1")[0]).toBe(true);
 });
 
 test("what waits is bounded, and leaves at the end", () => {

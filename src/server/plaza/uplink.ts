@@ -14,7 +14,7 @@ import { newClientId } from "../../adapters/plaza/mqtt-plaza.ts";
 import type { PlazaUrl } from "../../adapters/plaza/plaza-url.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
-import type { Cancel, PlazaFrame, PlazaLink } from "../../nara/base/ports.ts";
+import type { Cancel, PlazaFrame, PlazaLink, PlazaQos } from "../../nara/base/ports.ts";
 import { sleep } from "../../nara/base/retry.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
@@ -23,7 +23,12 @@ import type { Bus } from "../cluster/bus.ts";
 export interface Uplink {
   /** Of all brokers, without credentials. Empty for a bridge. */
   readonly addresses: readonly string[];
-  readonly publish: PlazaLink["publish"];
+  /**
+   * False if the message is lost.
+   *
+   * @param network the client IP that has sent it. Undefined for the server's own messages
+   */
+  publish(topic: string, payload: Uint8Array, qos: PlazaQos, network?: string): boolean;
   onFrame(listener: (frame: PlazaFrame) => void): Cancel;
   onLost(listener: (reason: string) => void): Cancel;
   /** Why the plaza is lost; "" if it is not. */
@@ -162,7 +167,7 @@ export async function openUplink(
 }
 
 type SendQueue = ReturnType<typeof createSendQueue>;
-type OutgoingMessage = Parameters<PlazaLink["publish"]>;
+type OutgoingMessage = Parameters<Uplink["publish"]>;
 
 /** After this many bytes, the broker must confirm that it has read them. */
 const windowBytes = 64 * 1024;
@@ -170,20 +175,34 @@ const sizeOf = ([, payload]: OutgoingMessage): number => payload.length + 1024;
 
 /**
  * A bounded FIFO queue with a send window. Without the window, a ping on a slow link would time out behind a
- * flood of messages, and the server would give up the broker.
+ * flood of messages, and the server would give up the broker. Each client IP may fill only a small part of the queue,
+ * because all others wait behind its messages.
  */
 export function createSendQueue(link: Pick<PlazaLink, "publish" | "whenRead">) {
   const waiting: OutgoingMessage[] = [];
   let waitingBytes = 0;
+  const waitingBytesByNetwork = new Map<string, number>();
   let unconfirmedBytes = 0;
+
+  const countWaiting = (network: string | undefined, bytes: number): void => {
+    waitingBytes += bytes;
+    if (network === undefined) return;
+    const total = (waitingBytesByNetwork.get(network) ?? 0) + bytes;
+    if (total === 0) waitingBytesByNetwork.delete(network);
+    else waitingBytesByNetwork.set(network, total);
+  };
+  const isFullFor = (network = ""): boolean =>
+    waitingBytes > limits.plaza.waitingBytes ||
+    (waitingBytesByNetwork.get(network) ?? 0) > limits.source.uplinkBytes;
 
   const sendUpTo = (maxBytes: number): void => {
     while (unconfirmedBytes < maxBytes) {
       const message = waiting.shift();
       if (message === undefined) return;
-      waitingBytes -= sizeOf(message);
+      const [topic, payload, qos, network] = message;
+      countWaiting(network, -sizeOf(message));
       unconfirmedBytes += sizeOf(message);
-      link.publish(...message);
+      link.publish(topic, payload, qos);
     }
   };
   const sendWindow = async (): Promise<void> => {
@@ -197,12 +216,12 @@ export function createSendQueue(link: Pick<PlazaLink, "publish" | "whenRead">) {
 
   return {
     /** False if the queue is full, and the message is lost. */
-    publish(...[topic, payload, qos]: OutgoingMessage): boolean {
-      if (waitingBytes > limits.plaza.waitingBytes) return false;
+    publish(...[topic, payload, qos, network]: OutgoingMessage): boolean {
+      if (isFullFor(network)) return false;
       // A copy, because the payload may be a small part of a large buffer.
-      const message: OutgoingMessage = [topic, Buffer.from(payload), qos];
+      const message: OutgoingMessage = [topic, Buffer.from(payload), qos, network];
       waiting.push(message);
-      waitingBytes += sizeOf(message);
+      countWaiting(network, sizeOf(message));
       void sendWindow();
       return true;
     },
