@@ -91,11 +91,11 @@ export function createMetrics() {
     name: Name,
     amount: number,
     ...label: LabelOf<Name>
-  ): void =>
-    counterByName
-      .get(name)
-      ?.labels(...label)
-      .inc(amount);
+  ): void => {
+    const counter = counterByName.get(name);
+    // `labels` validates and hashes its arguments on every call, even if there are none.
+    (label.length === 0 ? counter : counter?.labels(...label))?.inc(amount);
+  };
 
   return {
     add,

@@ -1,7 +1,7 @@
 import { IncomingMessage } from "node:http";
 import { Socket } from "node:net";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { limits } from "../base/limits.ts";
 import { createMetrics } from "../base/metrics.ts";
@@ -123,7 +123,7 @@ function openSources() {
     request.headers["x-forwarded-for"] = forwardedFor;
     return sources.admit(request.socket, { mayBeProxy: true }) && sources.ofRequest(request);
   };
-  return { sourceOf, warnings };
+  return { sources, sourceOf, warnings };
 }
 
 test("an IPv6 /56 is one source, and so is an IPv4 address in any spelling", () => {
@@ -151,6 +151,24 @@ test("other proxies are not believed, and the operator learns the option for a l
   expect(sourceOf("8.8.8.8", "192.0.2.1")?.network).toBe("8.8.8.8");
   expect(sourceOf("192.168.0.2", "192.0.2.1")?.network).toBe("192.168.0.2");
   expect(warnings).toEqual([expect.stringContaining("--trust-proxy 192.168.0.2")]);
+});
+
+test("reading asks the system for the processor time only when a source is near its limit", () => {
+  const { sources } = openSources();
+  const source = sources.at("192.0.2.1");
+  const socket = new Socket();
+  sources.measureReading(socket, source);
+  let nowMs = performance.now();
+  const now = vi.spyOn(performance, "now").mockImplementation(() => ++nowMs);
+  const cpuUsage = vi.spyOn(process, "cpuUsage");
+  onTestFinished(() => {
+    for (const spy of [now, cpuUsage]) spy.mockRestore();
+  });
+  socket.emit("data", Buffer.alloc(1));
+  expect(cpuUsage).not.toHaveBeenCalled();
+  source.countReading(limits.source.readingMs.burst / 2);
+  socket.emit("data", Buffer.alloc(1));
+  expect(cpuUsage).toHaveBeenCalled();
 });
 
 test("a blocked address is refused, also behind a proxy", () => {

@@ -39,6 +39,8 @@ export interface Source {
   mayPublish(bytes: number): boolean;
   /** Counts time that was spent on its bytes. If that is too much, it loses all connections and is cut off. */
   countReading(ms: number): void;
+  /** Whether most of its time for reading is left, so that an overestimate cannot cut it off. */
+  hasSpareReadingTime(): boolean;
   /** Whether it must stay away until its time for reading has grown again. */
   isCutOff(): boolean;
   /** Creates a counter for the bytes that one connection or call keeps in memory. */
@@ -138,6 +140,7 @@ export function createSource(deps: SourceDeps): Source {
       cutOffUntilMs = nowMs() + (1000 * own.readingMs.burst) / own.readingMs.perSecond;
       for (const socket of sockets) socket.destroy();
     },
+    hasSpareReadingTime: () => reading.available() > 0.75 * own.readingMs.burst,
     isCutOff: () => nowMs() < cutOffUntilMs,
     hold() {
       let held = 0;
@@ -226,13 +229,13 @@ export function createSources(deps: SourcesDeps) {
   /** Many people use a proxy, and only a request tells who they are. */
   const proxies = newSource("trusted proxies", ownSourceLimits);
 
-  const sourceAt = (address: string): Source => {
-    const network = networkOf(address);
+  const sourceOf = (network: string): Source => {
     const known = connected.get(network) ?? idle.get(network);
     const source = known ?? newSource(network, { ...sourceLimits, connections });
     if (known === undefined) idle.set(network, source);
     return source;
   };
+  const sourceAt = (address: string): Source => sourceOf(networkOf(address));
   const release = (socket: Socket): void => {
     const source = clients.get(socket)?.source;
     clients.delete(socket);
@@ -300,6 +303,8 @@ export function createSources(deps: SourcesDeps) {
       return undefined;
     },
     at: sourceAt,
+    /** A client IP of another server of the cluster, which tells only its `code`. */
+    ofCode: (code: string): Source => sourceOf(`the client ${code} of another server`),
     /**
      * Counts the time that all listeners of an admitted connection need for its bytes.
      *
@@ -310,7 +315,8 @@ export function createSources(deps: SourcesDeps) {
         endPiece();
         const source = sender ?? clients.get(socket)?.source ?? sourceAt(peerOf(socket));
         if (sender?.isCutOff()) socket.destroy();
-        piece = { source, elapsedMs: startStopwatch() };
+        const start = source.hasSpareReadingTime() ? startWallClock : startStopwatch;
+        piece = { source, elapsedMs: start() };
         process.nextTick(endPiece);
       });
     },
@@ -333,6 +339,12 @@ export function createSources(deps: SourcesDeps) {
 
 /** The error of a connection ends only that connection. Its owner learns it from `close`. */
 const ignore = (): void => {};
+
+/** An upper bound of the processor time, which needs no system call. */
+function startWallClock(): () => number {
+  const beganMs = performance.now();
+  return () => performance.now() - beganMs;
+}
 
 /** The clock also runs while other programs have the processor, and processor time includes other threads. */
 function createStopwatch() {

@@ -4,6 +4,7 @@
  */
 import { maxBatchBytes } from "../../nara/base/limits.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
+import { sourceHeader } from "../../nara/mesh/wire/http.ts";
 import {
   decodeFrame,
   encodeFrame,
@@ -14,7 +15,7 @@ import {
 import { type Call, type CallResult, type CancelToken, tunnelLimits } from "../../tunnel/tunnel.ts";
 import { authorityOfMeshIp } from "../base/network-address.ts";
 import type { Bus } from "../cluster/bus.ts";
-import type { Source } from "../entry/sources.ts";
+import type { Source, Sources } from "../entry/sources.ts";
 
 /** A call to a nara at another server. Never rejects. */
 export type Egress = (
@@ -94,18 +95,32 @@ const subjectOf = ({ village, meshIp }: BusAddress): string =>
 /** A message on the bus is one frame of a tunnel, with the whole body. */
 const unchunked = { id: 0, chunkedBytes: 0 };
 
-/** Lets other relays call the nara with this address. */
-export const serveOnBus = (bus: Bus, address: BusAddress, call: Call) =>
+/** Lets other relays call the nara with this address. Their callers are charged here too, where the response arrives. */
+export const serveOnBus = (
+  { bus, sources }: { readonly bus: Bus; readonly sources: Pick<Sources, "ofCode"> },
+  address: BusAddress,
+  call: Call,
+) =>
   bus.subscribe(subjectOf(address), async (message) => {
     const request = decodeFrame(message);
     if (!request.ok || request.value.type !== "request") return undefined;
-    const result = await call(request.value.head, request.value.body);
+    const result = await callForRemoteCaller(sources, call, request.value);
     if (!result.ok) return encodeFrame({ type: "cancel", id: 0, reason: result.refusal });
     const { head, body } = result.value;
     return validateHead(head) === undefined && body.length <= maxBatchBytes
       ? encodeFrame({ type: "response", head, body, ...unchunked })
       : encodeFrame({ type: "cancel", id: 0, reason: "failed" });
   });
+
+function callForRemoteCaller(
+  sources: Pick<Sources, "ofCode">,
+  call: Call,
+  { head, body }: { readonly head: RequestHead; readonly body: Uint8Array },
+): Promise<CallResult> {
+  const code = head.fields.find(([name]) => name === sourceHeader)?.[1] ?? "";
+  const token: CancelToken = { isCancelled: false };
+  return chargeCall(sources.ofCode(code), body.length, token, () => call(head, body, token));
+}
 
 /** Undefined if no relay has this address, or the bus is lost. */
 export async function callOnBus(

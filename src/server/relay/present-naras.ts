@@ -19,7 +19,7 @@ import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { Blocklist } from "../entry/blocklist.ts";
 import { closeCode } from "../entry/connection.ts";
-import type { Source } from "../entry/sources.ts";
+import type { Source, Sources } from "../entry/sources.ts";
 import type { NaraKey } from "../plaza/kept-chaus.ts";
 import type { MeshAddresses, TunnelRefusal } from "./addresses.ts";
 import { callOnBus, type Egress, forwardedFields, isForwarded, serveOnBus } from "./calls.ts";
@@ -52,6 +52,7 @@ export type PresentNaras = ReturnType<typeof createPresentNaras>;
 interface PresentNarasDeps {
   readonly clock: Pick<Clock, "after">;
   readonly bus: Bus;
+  readonly sources: Pick<Sources, "ofCode">;
   addressesIn(village: number): MeshAddresses;
   /** The nara has arrived at this relay or another one. */
   onArrival(nara: NaraKey, village: number): void;
@@ -97,7 +98,7 @@ export function createPresentNaras(deps: PresentNarasDeps) {
     let hasLeft = false;
     let callNara: Call | undefined;
     const call: Call = async (...request) => callNara?.(...request) ?? refuse("unreachable");
-    const onBus = serveOnBus(bus, { village, meshIp: addresses.onBus(meshIp) }, call);
+    const onBus = serveOnBus(deps, { village, meshIp: addresses.onBus(meshIp) }, call);
     const lookUps = bus.subscribe(lookUpSubject(village, name), async () =>
       utf8(`${publicKey} ${meshIp}`),
     );

@@ -88,6 +88,7 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings) {
   const present = createPresentNaras({
     clock,
     bus,
+    sources,
     addressesIn,
     onArrival: (nara, village) => villages.plazaOf(village)?.chaus.cancel(nara),
   });
