@@ -137,7 +137,15 @@ test("no report changes a life that has been watched for ten minutes", () => {
         if (sign.atMs >= startMs + 600_000) addEvent(told.ledger, reports.next().value);
       }
       for (const { passUntil } of [told, untold]) passUntil(endOf(signs) + 10_000);
-      expect(told.lives.lifeOf("bob")).toEqual(untold.lives.lifeOf("bob"));
+      const { totalUptimeS, ...life } = untold.lives.lifeOf("bob");
+      expect(told.lives.lifeOf("bob")).toMatchObject(life);
+      // A report can only shorten the grace period after a timeout.
+      const timeouts = signs.filter(
+        ({ atMs }, at) => atMs - (signs[at - 1]?.atMs ?? atMs) > patienceMs,
+      );
+      const shortenedS = totalUptimeS - told.lives.lifeOf("bob").totalUptimeS;
+      expect(shortenedS).toBeGreaterThanOrEqual(0);
+      expect(shortenedS).toBeLessThanOrEqual(300 * timeouts.length);
     }),
   );
 });

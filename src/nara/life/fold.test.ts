@@ -1,5 +1,11 @@
 import { expect, test } from "vitest";
-import { foldLife, type ListeningGap, type SignOfLife, unknownLife } from "./fold.ts";
+import {
+  type FoldTime,
+  foldLife,
+  type ListeningGap,
+  type SignOfLife,
+  unknownLife,
+} from "./fold.ts";
 
 const minuteMs = 60_000;
 const patienceMs = 5.5 * minuteMs;
@@ -7,12 +13,17 @@ const patienceMs = 5.5 * minuteMs;
 type Signs = readonly (readonly [minute: number, kind: SignOfLife["kind"]])[];
 
 /** @param slept when the observer did not listen, in minutes */
-function lifeAt(minute: number, signs: Signs, slept?: readonly [number, number]) {
+function lifeAt(
+  minute: number,
+  signs: Signs,
+  slept?: readonly [number, number],
+  context: Partial<FoldTime> = {},
+) {
   const evidence = signs.map(([at, kind]) => ({ kind, atMs: at * minuteMs, patienceMs, id: "" }));
   const gaps: ListeningGap[] = slept
     ? [{ fromMs: slept[0] * minuteMs, toMs: slept[1] * minuteMs }]
     : [];
-  const time = { nowMs: minute * minuteMs, gaps, patienceMs };
+  const time = { nowMs: minute * minuteMs, gaps, patienceMs, ...context };
   const { summary, uptimeMs, changes } = foldLife(unknownLife, evidence, time);
   return {
     online: summary.online,
@@ -72,13 +83,30 @@ test("after a chau, a signed event brings a nara back, and a contact does not", 
 
 test("a silence in which the observer slept proves neither an absence nor a restart", () => {
   expect(lifeAt(62, [born], [2, 60]).online).toBe("ONLINE");
-  expect(lifeAt(62, [born, [61.5, "hey-there"]], [2, 60]).restarts).toBe(0);
+  expect(lifeAt(62, [born, [61.45, "event"], [61.5, "hey-there"]], [2, 60]).restarts).toBe(0);
   expect(lifeAt(66, [born], [2, 60]).online).toBe("MISSING");
 });
 
 test("an observer that has just woken takes no hey_there of a MISSING nara for a restart", () => {
-  expect(lifeAt(62, [born, [60.5, "hey-there"]], [20, 60]).restarts).toBe(0);
-  expect(lifeAt(62, [born, [61.5, "hey-there"]], [20, 60]).restarts).toBe(1);
+  expect(lifeAt(62, [born, [60.1, "hey-there"]], [20, 60]).restarts).toBe(0);
+  expect(lifeAt(62, [born, [60.8, "hey-there"]], [20, 60]).restarts).toBe(1);
+});
+
+test("after a gap, a hey_there without a heartbeat before it is a restart", () => {
+  expect(lifeAt(62, [born, [60.8, "hey-there"]], [2, 60]).restarts).toBe(1);
+});
+
+test("a Go nara that is online before and after a gap was online during it, and has not restarted", () => {
+  const goNara = { goNaraSinceMs: 0 };
+  const returned = lifeAt(62, [born, [60.5, "hey-there"]], [2, 60], goNara);
+  expect(returned).toMatchObject({ restarts: 0, uptime: 62 - born[0] });
+  expect(lifeAt(70, [born], [2, 60], goNara)).toMatchObject({ online: "MISSING", uptime: 5 });
+});
+
+test("a reported absence ends the grace period, but not a run that later evidence shows", () => {
+  const reported = { reportedAbsencesMs: [(born[0] + 2) * minuteMs] };
+  expect(lifeAt(20, [born], undefined, reported)).toMatchObject({ online: "MISSING", uptime: 2 });
+  expect(lifeAt(born[0] + 5, [born, [born[0] + 4, "event"]], undefined, reported).uptime).toBe(5);
 });
 
 test("what a witness says replaces the earlier evidence, and later evidence continues it", () => {

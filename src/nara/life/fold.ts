@@ -2,10 +2,11 @@
  * The life of a nara: whether it is online, when it started, how often it restarted, and how long it
  * was up. A summary supplies the past, and evidence the present (docs/explanation/trust-and-life.md).
  *
- * - Evidence proves five minutes online, or the time until the next evidence if that comes in time. A
- *   chau ends them.
- * - A nara is MISSING if the observer has listened through its silence. A gap in listening proves nothing.
- * - A hey_there after a chau, or of a nara that is MISSING, is a restart.
+ * - The time between two pieces of evidence is uptime, unless the silence times out. A chau ends a run.
+ * - After a timeout, a grace period of five minutes counts. It ends early if anybody reports the nara as absent,
+ *   because Go naras stop counting then.
+ * - A nara is MISSING if the observer has listened until the timeout. A gap in listening is unknown time, not an absence.
+ * - A hey_there after a chau or a timeout is a restart.
  *
  * Invariant: the result is the same if any first part of the evidence is folded into the summary before.
  */
@@ -19,7 +20,7 @@ export interface LifeSummary {
   readonly startMs: number;
   readonly restarts: number;
   readonly lastRestartMs: number;
-  /** Until `lastSeenMs`. If it is MISSING, the five minutes after that are included. */
+  /** Until `lastSeenMs`. If it is MISSING, the grace period is included. */
   readonly uptimeMs: number;
   readonly lastSeenMs: number;
 }
@@ -47,6 +48,8 @@ export interface SignOfLife {
   readonly id: string;
   /** How far its date was in the future when it arrived. */
   readonly aheadMs?: number;
+  /** The uptime that a checkpoint of this time states. It replaces the observer's count, so errors do not accumulate. */
+  readonly agreedUptimeMs?: number;
 }
 
 /** What a witness says about the time until `atMs`. It replaces all earlier evidence. */
@@ -70,6 +73,13 @@ export interface FoldTime {
   readonly gaps: readonly ListeningGap[];
   /** The longest silence until now that still counts as online. */
   readonly patienceMs: number;
+  /** When anybody, trusted or not, has reported the nara as absent. Unix ms, the oldest first. */
+  readonly reportedAbsencesMs?: readonly number[];
+  /**
+   * Since when the observer knows it as a Go nara, Unix ms. Those stay online for each other without the plaza, so
+   * one that is online before and after a gap is presumed to have been online during it.
+   */
+  readonly goNaraSinceMs?: number | undefined;
 }
 
 /** A nara came or left. */
@@ -97,20 +107,20 @@ export const provenOnlineMs = 300_000;
  * networks.
  */
 export const evidencePeriodMs = 125_000;
-/** A nara that wakes sends evidence before its hey_there. An observer that woke with it may have missed that. */
-const listenedBeforeRestartMs = 60_000;
+/** A running nara sends heartbeats up to 5 s before a hey_there. An observer that connected since has missed them. */
+const listenedBeforeRestartMs = 10_000;
 
 /** @param evidence the oldest first, and none of it before the summary's last */
 export function foldLife(
   summary: LifeSummary,
   evidence: readonly Evidence[],
-  { nowMs, gaps, patienceMs }: FoldTime,
+  time: FoldTime,
 ): FoldedLife {
   const changes: LifeChange[] = [];
   let life = unknownLife;
   const become = (next: LifeSummary, restart = 0): void => {
     const { online, lastSeenMs } = next;
-    const atMs = online === "MISSING" ? lastSeenMs + provenOnlineMs : lastSeenMs;
+    const atMs = online === "MISSING" ? graceEndMs(next, time) : lastSeenMs;
     if (online !== "" && online !== changes.at(-1)?.online) changes.push({ online, atMs, restart });
     life = next;
   };
@@ -121,64 +131,58 @@ export function foldLife(
       become(item.summary);
       continue;
     }
-    become(afterSilence(life, item.atMs, item.patienceMs, gaps));
-    const next = afterSign(life, item, gaps);
-    const hasRunOut = life.online === "ONLINE" && item.atMs - life.lastSeenMs > item.patienceMs;
-    if (hasRunOut) changes.push({ online: "", atMs: life.lastSeenMs + provenOnlineMs, restart: 0 });
+    become(afterSilence(life, item.atMs, { ...time, patienceMs: item.patienceMs }));
+    const isPresumedOnline = life.lastSeenMs >= (time.goNaraSinceMs ?? Infinity);
+    const hasTimedOut = isSilent(life, item.atMs, item.patienceMs) && !isPresumedOnline;
+    if (hasTimedOut) changes.push({ online: "", atMs: graceEndMs(life, time), restart: 0 });
+    const next = afterSign(life, item, hasTimedOut, time);
     become(next, next.restarts > life.restarts ? next.restarts : 0);
   }
-  become(afterSilence(life, nowMs, patienceMs, gaps));
-  return { summary: life, uptimeMs: uptimeUntil(life, nowMs, patienceMs), changes };
+  become(afterSilence(life, time.nowMs, time));
+  const hasTimedOut = isSilent(life, time.nowMs, time.patienceMs);
+  const uptimeMs = uptimeUntil(life, hasTimedOut ? graceEndMs(life, time) : time.nowMs);
+  return { summary: life, uptimeMs, changes };
 }
 
-/** The same life for a nara that is known to have stopped, so that its next hey_there is a restart. */
-export const stoppedLife = (life: LifeSummary): LifeSummary =>
-  life.lastSeenMs === 0 ? life : { ...life, online: "OFFLINE" };
-
-function afterSilence(
-  life: LifeSummary,
-  untilMs: number,
-  patienceMs: number,
-  gaps: readonly ListeningGap[],
-): LifeSummary {
-  if (isAbsent(life) || life.lastSeenMs === 0) return life;
-  if (longestListeningMs(gaps, life.lastSeenMs, untilMs) <= patienceMs) return life;
-  return { ...life, online: "MISSING", uptimeMs: uptimeUntil(life, untilMs, patienceMs) };
+function afterSilence(life: LifeSummary, untilMs: number, time: FoldTime): LifeSummary {
+  if (!isRunning(life)) return life;
+  if (longestListeningMs(time.gaps, life.lastSeenMs, untilMs) <= time.patienceMs) return life;
+  return { ...life, online: "MISSING", uptimeMs: uptimeUntil(life, graceEndMs(life, time)) };
 }
 
+/** @param hasTimedOut the silence before the sign is too long, but the observer has not listened through it */
 function afterSign(
   life: LifeSummary,
-  { kind, atMs, patienceMs }: SignOfLife,
-  gaps: readonly ListeningGap[],
+  { kind, atMs, agreedUptimeMs }: SignOfLife,
+  hasTimedOut: boolean,
+  time: FoldTime,
 ): LifeSummary {
-  const hasJustListened = (): boolean =>
-    !gaps.some(({ fromMs, toMs }) => fromMs < atMs && toMs > atMs - listenedBeforeRestartMs);
-  // A witness may have missed this sign, and has then counted five minutes that reach beyond it.
-  const aheadMs =
-    life.online === "MISSING" ? Math.max(0, life.lastSeenMs + provenOnlineMs - atMs) : 0;
-  const uptimeMs = Math.max(0, uptimeUntil(life, atMs, patienceMs) - aheadMs);
-  const seen = { ...life, lastSeenMs: atMs, uptimeMs };
+  // A witness may have missed this sign, and has then counted a grace period that reaches beyond it.
+  const aheadMs = life.online === "MISSING" ? Math.max(0, graceEndMs(life, time) - atMs) : 0;
+  const countedMs = uptimeUntil(life, hasTimedOut ? graceEndMs(life, time) : atMs) - aheadMs;
+  const seen = { ...life, lastSeenMs: atMs, uptimeMs: agreedUptimeMs ?? Math.max(0, countedMs) };
   if (kind === "chau") return { ...seen, online: "OFFLINE" };
   const online = { ...seen, online: "ONLINE" } as const;
-  const restarted = { ...online, restarts: life.restarts + 1, lastRestartMs: atMs };
-  switch (life.online) {
-    case "OFFLINE":
-      if (kind === "hey-there") return restarted;
-      // A relay may have published the chau of a nara that had only lost its tunnel.
-      return kind === "event" ? online : life;
-    case "MISSING":
-      return kind === "hey-there" && hasJustListened() ? restarted : online;
-    default:
-      return kind === "hey-there" && life.lastSeenMs === 0
-        ? { ...online, startMs: life.startMs || atMs }
-        : online;
-  }
+  // A relay may have published the chau of a nara that had only lost its tunnel.
+  if (kind !== "hey-there") return life.online === "OFFLINE" && kind !== "event" ? life : online;
+  if (life.lastSeenMs === 0 && !isAbsent(life)) return { ...online, startMs: life.startMs || atMs };
+  const hasJustListened = !time.gaps.some(
+    ({ fromMs, toMs }) => fromMs < atMs && toMs > atMs - listenedBeforeRestartMs,
+  );
+  const isRestart =
+    life.online === "OFFLINE" || ((life.online === "MISSING" || hasTimedOut) && hasJustListened);
+  return isRestart ? { ...online, restarts: life.restarts + 1, lastRestartMs: atMs } : online;
 }
 
-function uptimeUntil(life: LifeSummary, untilMs: number, patienceMs: number): number {
-  if (life.online !== "ONLINE") return life.uptimeMs;
-  const silenceMs = Math.max(0, untilMs - life.lastSeenMs);
-  return life.uptimeMs + (silenceMs <= patienceMs ? silenceMs : provenOnlineMs);
+const isSilent = (life: LifeSummary, untilMs: number, patienceMs: number): boolean =>
+  isRunning(life) && untilMs - life.lastSeenMs > patienceMs;
+
+const uptimeUntil = (life: LifeSummary, untilMs: number): number =>
+  life.uptimeMs + (isRunning(life) ? Math.max(0, untilMs - life.lastSeenMs) : 0);
+
+function graceEndMs({ lastSeenMs }: LifeSummary, { reportedAbsencesMs }: FoldTime): number {
+  const reportedMs = reportedAbsencesMs?.find((atMs) => atMs > lastSeenMs);
+  return Math.min(lastSeenMs + provenOnlineMs, reportedMs ?? Infinity);
 }
 
 /** The longest time between `fromMs` and `toMs` without a gap. */
@@ -194,3 +198,6 @@ function longestListeningMs(gaps: readonly ListeningGap[], fromMs: number, toMs:
 
 export const isAbsent = ({ online }: { readonly online: OnlineState }): boolean =>
   online === "OFFLINE" || online === "MISSING";
+
+/** It was online at its last evidence, and no absence is known since. */
+export const isRunning = (life: LifeSummary): boolean => life.lastSeenMs > 0 && !isAbsent(life);

@@ -11,7 +11,8 @@
 import { msOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
 import { createTieredStore, type TierOf } from "../base/tiers.ts";
-import { bringsKey, type SyncEvent, targetOf } from "../events/sync-event.ts";
+import { isEvidence } from "../events/social.ts";
+import { bringsKey, type SyncEvent, type SyncEventOf, targetOf } from "../events/sync-event.ts";
 import type { OnlineState } from "../identity/looks.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import {
@@ -23,11 +24,11 @@ import {
   type LifeSummary,
   provenOnlineMs,
   type SignOfLife,
-  stoppedLife,
   unknownLife,
 } from "./fold.ts";
 import type { Listening } from "./listening.ts";
 import { pastFromReports } from "./past.ts";
+import { absencesIn } from "./reports.ts";
 
 /** A life in the units of the protocol. Times are Unix seconds; 0 means unknown or never. */
 export interface Life {
@@ -54,6 +55,10 @@ export interface Lives {
   /** The whole minutes of uptime when the life last changed. It is much faster than `lifeOf`. */
   onlineMinutesOf(name: string): number;
   has(name: string): boolean;
+  /** Whether it has never sent a heartbeat. Our own naras send their first one 35 s after their hey_there. */
+  isGoNara(name: string): boolean;
+  /** The Go naras that have been online for a minute, and are not known to be absent. */
+  runningGoNaras(): readonly string[];
   /** In the order in which they became known. */
   names(): readonly string[];
   /** The nara's own events, and the reports about it that this nara believes. */
@@ -66,8 +71,12 @@ export interface Lives {
   takeFromGuides(name: string, summary: LifeSummary): void;
   /** A start that only a howdy names, Unix ms. It counts if nothing else does, and only at the first meeting. */
   takeToldStart(name: string, startMs: number): void;
-  /** Continues a life that was saved. To be called before any evidence of this nara arrives. */
-  restore(name: string, summary: LifeSummary): void;
+  /**
+   * Continues a life that was saved. To be called before any evidence of this nara arrives.
+   *
+   * @param stoppedByMs the nara is known to have stopped by this time, so its next hey_there is a restart. Unix ms
+   */
+  restore(name: string, summary: LifeSummary, stoppedByMs?: number): void;
   forget(name: string): void;
   /** Adopts new reports, notices silences, and folds old evidence. To be called every few seconds. */
   update(): void;
@@ -79,7 +88,7 @@ export interface LivesDeps {
   /** The name of this nara. */
   readonly me: string;
   readonly clock: Pick<Clock, "nowNs">;
-  readonly ledger: Pick<Ledger, "about" | "isTrusted" | "onAdd">;
+  readonly ledger: Pick<Ledger, "about" | "isTrusted" | "onAdd" | "targeting" | "trustOf">;
   readonly listening: Listening;
   readonly tierOf: TierOf;
   /** See `GuidePolicy` in trust/trust.ts. */
@@ -101,6 +110,8 @@ interface Watched {
   /** Unix ms. */
   readonly metAtMs: number;
   toldStartMs: number;
+  reportedAbsencesMs: readonly number[];
+  goNaraSinceMs: number | undefined;
 }
 
 /** More than any current network has, and little enough for a phone. */
@@ -111,6 +122,8 @@ const evidenceKeptMs = 600_000;
 const maxEvidence = 40;
 /** Of signs that follow each other closely, one in this time is enough. */
 const signSpacingMs = 60_000;
+/** A nara that reconnects sends its hey_there within this time after its first evidence. */
+const rejoinMs = 60_000;
 
 export function createLives(deps: LivesDeps): Lives {
   const { me, clock, ledger, listening, patienceMsFor } = deps;
@@ -125,10 +138,12 @@ export function createLives(deps: LivesDeps): Lives {
   const withNews = new Set<string>();
   const nowMs = (): number => msOf(clock.nowNs());
   const isRecent = (atMs: number): boolean => nowMs() - atMs <= provenOnlineMs;
-  const timeFor = (name: string, atMs = nowMs()): FoldTime => ({
+  const timeFor = (name: string, one: Watched, atMs = nowMs()): FoldTime => ({
     nowMs: atMs,
     gaps: listening.gaps(),
     patienceMs: patienceMsFor(name),
+    reportedAbsencesMs: one.reportedAbsencesMs,
+    goNaraSinceMs: one.goNaraSinceMs,
   });
 
   const watch = (name: string): Watched =>
@@ -138,10 +153,12 @@ export function createLives(deps: LivesDeps): Lives {
       folded: unknownLife,
       metAtMs: nowMs(),
       toldStartMs: 0,
+      reportedAbsencesMs: [],
+      goNaraSinceMs: name === me ? undefined : nowMs(),
     };
 
   const foldNow = (name: string, one: Watched): FoldedLife => {
-    const time = timeFor(name);
+    const time = timeFor(name, one);
     const { gaps } = time;
     if (one.untilEvidence?.gaps !== gaps) {
       // At the time 0, no silence follows the evidence.
@@ -164,15 +181,16 @@ export function createLives(deps: LivesDeps): Lives {
   /** Folds the evidence before this time into the summary. */
   const settle = (name: string, one: Watched, beforeMs: number): void => {
     const old = one.evidence.filter(({ atMs }) => atMs < beforeMs);
-    const { summary } = foldLife(one.summary, old, timeFor(name, beforeMs));
+    const { summary } = foldLife(one.summary, old, timeFor(name, one, beforeMs));
     // Nobody has reported a start for ten minutes, so the nara is as old as the first sign of it.
     const firstSeenMs = deps.canAskOthers() ? (old.find(isSign)?.atMs ?? 0) : 0;
     one.summary = { ...summary, startMs: summary.startMs || firstSeenMs };
     one.evidence = one.evidence.slice(old.length);
   };
 
-  /** @param datedMs on the clock of the nara, which may be ahead */
-  const addSign = (name: string, kind: SignOfLife["kind"], datedMs: number, id: string): void => {
+  /** @param dated its time is on the clock of the nara, which may be ahead */
+  const addSign = (name: string, dated: Omit<SignOfLife, "patienceMs">): void => {
+    const { kind, id, atMs: datedMs } = dated;
     const one = watch(name);
     const signs = one.evidence.filter(isSign);
     // Its events keep their order if its clock is ahead. A chau says nothing about the clock: a relay's is dated ahead.
@@ -181,12 +199,20 @@ export function createLives(deps: LivesDeps): Lives {
     const isKnown = id !== "" && signs.some((other) => other.id === id);
     if (isKnown || atMs <= one.summary.lastSeenMs || !isRecent(datedMs)) return;
     if (atMs - one.folded.lastSeenMs > provenOnlineMs) withNews.add(name);
-    const sign = { kind, atMs, id, patienceMs: patienceMsFor(name) };
+    const sign = { ...dated, atMs, patienceMs: patienceMsFor(name) };
     const aheadMs = kind === "chau" ? 0 : datedMs - nowMs();
     one.evidence = withSign(one.evidence, aheadMs > 0 ? { ...sign, aheadMs } : sign);
     const surplus = one.evidence.at(-maxEvidence);
     if (surplus !== undefined) settle(name, one, surplus.atMs + 1);
     refold(name, one);
+  };
+
+  /** Without the signature of its subject, anybody could have assembled it from two dissenting votes. */
+  const takeCheckpoint = ({ id, payload }: SyncEventOf<"checkpoint">): void => {
+    const { subject, subject_id, voter_ids, as_of_time, observation } = payload;
+    if (!voter_ids?.includes(subject_id) || watched.get(subject) === undefined) return;
+    const agreedUptimeMs = Number(observation.total_uptime) * 1000;
+    addSign(subject, { kind: "contact", atMs: Number(as_of_time) * 1000, id, agreedUptimeMs });
   };
 
   const believedEventsAbout = (name: string): readonly SyncEvent[] =>
@@ -195,7 +221,9 @@ export function createLives(deps: LivesDeps): Lives {
       .filter((event) =>
         event.kind === "observation"
           ? event.payload.subject === name && ledger.isTrusted(event.id)
-          : event.kind === "checkpoint" || event.emitter === name || ledger.isTrusted(event.id),
+          : event.kind === "checkpoint"
+            ? ledger.trustOf(event.id)?.proof === "proven"
+            : event.emitter === name || ledger.isTrusted(event.id),
       );
 
   const isOpenToWitnesses = ({ metAtMs }: Watched, atMs: number): boolean =>
@@ -211,7 +239,7 @@ export function createLives(deps: LivesDeps): Lives {
     const isAfterGap = one.metAtMs >= gapFromMs;
     const before = isAfterGap ? [] : one.evidence.filter(({ atMs }) => atMs <= gapFromMs);
     const after = one.evidence.slice(before.length).filter(isSign);
-    const known = foldLife(one.summary, before, timeFor(name, gapFromMs)).summary;
+    const known = foldLife(one.summary, before, timeFor(name, one, gapFromMs)).summary;
     const [next] = after;
     const untilMs = next?.atMs ?? nowMs();
     // Its own reports since then follow from the fold, so they must not feed back into it.
@@ -221,7 +249,11 @@ export function createLives(deps: LivesDeps): Lives {
     const isOwnWord = ({ emitter, kind }: SyncEvent): boolean =>
       !reconstructs && emitter === name && name !== me && kind !== "chau" && kind !== "observation";
     const events = believedEventsAbout(name).filter((one) => !isFeedback(one) && !isOwnWord(one));
-    const isStillRunning = next !== undefined && next.kind !== "hey-there";
+    // A nara that sends a hey_there after the gap was disconnected, too.
+    const rejoinedByMs = untilMs + (known.lastSeenMs > 0 ? rejoinMs : 0);
+    const isStillRunning =
+      next !== undefined &&
+      !after.some(({ kind, atMs }) => kind === "hey-there" && atMs <= rejoinedByMs);
     const past = pastFromReports({ name, known, untilMs, isStillRunning }, events);
     const heyTheres = reconstructs ? events.filter((one) => isHeyThereOf(name, one)) : [];
     const firstMs = Math.min(...heyTheres.map(({ tsNs }) => msOf(tsNs)), untilMs);
@@ -232,11 +264,12 @@ export function createLives(deps: LivesDeps): Lives {
     const hasStoppedBefore =
       name === me &&
       known.lastSeenMs === 0 &&
+      past.lastSeenMs > 0 &&
       events.some(
         ({ emitter, kind, tsNs }) =>
           emitter === me && kind !== "observation" && msOf(tsNs) < untilMs,
       );
-    const summary = { ...(hasStoppedBefore ? stoppedLife(past) : past), startMs };
+    const summary = { ...past, online: hasStoppedBefore ? "OFFLINE" : past.online, startMs };
     const atMs = Math.max(summary.lastSeenMs, gapFromMs + 1);
     one.evidence = [
       ...before,
@@ -247,8 +280,8 @@ export function createLives(deps: LivesDeps): Lives {
   };
 
   const inputOf = (name: string): LifeInput => {
-    const { summary, evidence } = watch(name);
-    return { summary, evidence, time: timeFor(name) };
+    const one = watch(name);
+    return { summary: one.summary, evidence: one.evidence, time: timeFor(name, one) };
   };
 
   ledger.onAdd(({ event }) => {
@@ -262,20 +295,30 @@ export function createLives(deps: LivesDeps): Lives {
     lifeOf: (name) => lifeFrom(foldNow(name, watch(name))),
     onlineMinutesOf: (name) => Math.floor((watched.get(name)?.folded.uptimeMs ?? 0) / 60_000),
     has: (name) => watched.get(name) !== undefined,
+    isGoNara: (name) => watch(name).goNaraSinceMs !== undefined,
+    runningGoNaras: () =>
+      [...watched.entries()].flatMap(([name, { goNaraSinceMs, folded }]) =>
+        goNaraSinceMs !== undefined && folded.uptimeMs >= 60_000 && !isAbsent(folded) ? name : [],
+      ),
     names: () => Array.from(watched.entries(), ([name]) => name),
     takeEvent(event) {
-      const { kind, emitter: name, id, tsNs } = event;
-      // A report has the time of what it reports, and nobody signs a checkpoint as a whole.
-      if (kind === "observation" || kind === "checkpoint") return;
+      const { kind, emitter: name, id, tsNs, payload } = event;
+      // A report has the time of what it reports.
+      if (kind === "observation") return;
+      if (kind === "checkpoint") return takeCheckpoint(event);
       const atMs = msOf(tsNs);
       if (isRecent(atMs)) {
-        addSign(name, kind === "hey-there" || kind === "chau" ? kind : "event", atMs, id);
+        addSign(name, { kind: kind === "hey-there" || kind === "chau" ? kind : "event", atMs, id });
       } else if (bringsKey(event) && watched.get(name) === undefined) {
         refold(name, watch(name));
         withNews.add(name);
       }
+      const one = watched.get(name);
+      if (one?.goNaraSinceMs === undefined || kind !== "social" || !isEvidence(payload)) return;
+      one.goNaraSinceMs = undefined;
+      refold(name, one);
     },
-    takeContact: (name, atMs) => addSign(name, "contact", atMs, ""),
+    takeContact: (name, atMs) => addSign(name, { kind: "contact", atMs, id: "" }),
     takeFromGuides(name, summary) {
       const one = watch(name);
       const atMs = summary.lastSeenMs;
@@ -297,9 +340,22 @@ export function createLives(deps: LivesDeps): Lives {
       one.toldStartMs = startMs;
       withNews.add(name);
     },
-    restore(name, summary) {
+    restore(name, saved, stoppedByMs) {
+      const isUnknown = saved.online === "ONLINE" && !isRecent(saved.lastSeenMs);
+      const summary: LifeSummary = isUnknown ? { ...saved, online: "" } : saved;
+      const isStopping =
+        stoppedByMs !== undefined && saved.lastSeenMs > 0 && saved.online !== "OFFLINE";
+      // As for all other observers, a crash ends the run when its last evidence times out.
+      const atMs = Math.min(stoppedByMs ?? 0, saved.lastSeenMs + provenOnlineMs + 1);
       // It does not fold yet, because the timeout depends on addresses that are still unknown.
-      watched.set(name, { ...watch(name), summary, folded: summary, untilEvidence: undefined });
+      watched.set(name, {
+        ...watch(name),
+        summary,
+        evidence: isStopping ? [{ kind: "chau", atMs, patienceMs: provenOnlineMs, id: "" }] : [],
+        folded: summary,
+        untilEvidence: undefined,
+        goNaraSinceMs: name === me || stoppedByMs !== undefined ? undefined : saved.lastSeenMs,
+      });
       changed.add(name);
     },
     forget(name) {
@@ -310,6 +366,10 @@ export function createLives(deps: LivesDeps): Lives {
     update() {
       const atMs = nowMs();
       for (const [name, one] of watched.entries()) {
+        if (withNews.has(name)) {
+          one.reportedAbsencesMs = absencesIn(ledger.targeting("observation", name));
+          refold(name, one);
+        }
         if (isOpenToWitnesses(one, atMs)) {
           if (withNews.has(name)) adoptReports(name, one);
         } else if ((one.evidence[0]?.atMs ?? atMs) < atMs - evidenceKeptMs - signSpacingMs) {
@@ -364,6 +424,7 @@ function withSign(evidence: readonly Evidence[], sign: SignOfLife): readonly Evi
   const isNeedless =
     first !== undefined &&
     (middle?.kind === "contact" || middle?.kind === "event") &&
+    middle.agreedUptimeMs === undefined &&
     isOnlineAnyway &&
     sign.atMs - first.atMs <= signSpacingMs;
   return evidence.toSpliced(isNeedless ? at - 1 : at, isNeedless ? 1 : 0, sign);

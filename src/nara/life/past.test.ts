@@ -50,3 +50,8 @@ test("of unsigned numbers the median counts, because Go naras often count a rest
   const unsigned = [1, 2, 9].map((n) => ({ ...restartAt(2000, n, `gopher-${n}`), emitter: "" }));
   expect(pastOf(unsigned).restarts).toBe(2);
 });
+
+test("unsigned numbers do not change the restarts of a nara that is known", () => {
+  const unsigned = { ...restartAt(2000, 9, "gopher"), emitter: "" };
+  expect(pastOf([unsigned], watched).restarts).toBe(watched.restarts);
+});

@@ -10,7 +10,7 @@ import {
   type SyncEvent,
   type SyncEventOf,
 } from "../events/sync-event.ts";
-import { type LifeSummary, provenOnlineMs, stoppedLife } from "./fold.ts";
+import { isRunning, type LifeSummary, provenOnlineMs } from "./fold.ts";
 import {
   reportedPresence,
   reportedRestarts,
@@ -45,14 +45,17 @@ export function pastFromReports(
       arrivalMsOf(name, event, heyTheresMs) < untilMs,
   );
   const reports = reportsAbout(name, unwatched);
-  const { restarts, lastRestartS } = reportedRestarts(reports);
+  const isGap = known.lastSeenMs > 0;
+  // Go naras do not sign their reports, and invent restarts. Their numbers must not change one that is known.
+  const signed = reports.observations.filter(({ emitter }) => !isGap || emitter !== "");
+  const { restarts, lastRestartS } = reportedRestarts({ ...reports, observations: signed });
   const returnsMs = returnsIn(name, known, unwatched);
   // Go naras date their reports of starts and restarts with the time at which they make them.
   const latest = reportedPresence(
     name,
     unwatched.filter(({ kind, payload }) => kind !== "observation" || payload.online_state !== ""),
   );
-  const online = latest?.online ?? known.online;
+  const online = latest?.online ?? (isRunning(known) && isStillRunning ? "ONLINE" : known.online);
   const lastSeenMs =
     online === "ONLINE" && isStillRunning
       ? untilMs
@@ -62,16 +65,12 @@ export function pastFromReports(
   // A backfill is dated later than the time that it is about.
   const all = reportsAbout(name, events);
   // Go naras report no changes. In a gap, the nara's own word can add no more than the length of the gap.
-  const ownChanges = known.lastSeenMs > 0 ? unwatched.flatMap((one) => asChange(name, one)) : [];
+  const ownChanges = isGap ? unwatched.flatMap((one) => asChange(name, one)) : [];
   const observations = oldestFirst([...all.observations, ...ownChanges]);
   const counted = reportedUptime(
     { ...all, observations, checkpoint: reports.checkpoint },
     untilMs,
-    {
-      atMs: known.lastSeenMs,
-      uptimeMs: known.uptimeMs,
-      isUp: known.online === "ONLINE",
-    },
+    { atMs: known.lastSeenMs, uptimeMs: known.uptimeMs, isUp: isRunning(known) },
   );
   const isHeardOfLongAgo =
     online === "ONLINE" && known.online !== "ONLINE" && untilMs - lastSeenMs > provenOnlineMs;
@@ -83,20 +82,6 @@ export function pastFromReports(
     uptimeMs: uptimeAt(counted, lastSeenMs),
     lastSeenMs,
   };
-}
-
-/**
- * A saved life after the server was down. A resident has stopped, also if it could not say chau. Then its last
- * evidence proves up to five minutes, as for all other observers. Nobody knows whether a visitor is still
- * online after these minutes.
- */
-export function afterDowntime(life: LifeSummary, isResident: boolean, nowMs: number): LifeSummary {
-  if (life.online !== "ONLINE") return isResident ? stoppedLife(life) : life;
-  const silenceMs = Math.max(0, nowMs - life.lastSeenMs);
-  if (!isResident) return silenceMs > provenOnlineMs ? { ...life, online: "" } : life;
-  const provenMs = Math.min(silenceMs, provenOnlineMs);
-  const { lastSeenMs, uptimeMs } = life;
-  return stoppedLife({ ...life, lastSeenMs: lastSeenMs + provenMs, uptimeMs: uptimeMs + provenMs });
 }
 
 /**

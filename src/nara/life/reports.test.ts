@@ -61,9 +61,17 @@ test("the count goes on after a checkpoint, and after a false report", () => {
   const lie = changeAt(1210, "MISSING");
   const heardLater = { ...life, summary: { ...life.summary, lastSeenMs: 1_290_000 } };
   expect(missingChange(heardLater, about(...completed([]), lie), false)).toMatchObject({
-    atNs: lie.tsNs + 1_000_000n,
+    atNs: lie.tsNs + 1_000_000_000n,
     fields: { online_state: "ONLINE" },
   });
+});
+
+test("one report answers several false ones, but none from a time in which the observer was offline", () => {
+  const lies = about(...completed([]), changeAt(1210, "MISSING"), changeAt(1218, "MISSING"));
+  const heardLater = { ...life, summary: { ...life.summary, lastSeenMs: 1_290_000 } };
+  expect(secondsOf(missingChange(heardLater, lies, false)!.atNs)).toBe(1219);
+  const offline = [{ fromMs: 1_205_000, toMs: 1_280_000 }];
+  expect(secondsOf(missingChange(heardLater, lies, false, offline)!.atNs)).toBe(1281);
 });
 
 test("a restart is reported until the ledger has a signed report of it", () => {

@@ -3,12 +3,14 @@
  * (docs/reference/protocol/events-and-ledger.md §5, §8). It has two uses: it supplies the past of a nara
  * that the observer has not watched (past.ts), and it shows what Go naras have yet to be told (`MissingReport`).
  */
+
 import { msOf, nsOfMs, secondsOf } from "../base/nanoseconds.ts";
 import type { ObservationPayload } from "../events/observation.ts";
 import { oldestFirst, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
 import type { OnlineState } from "../identity/looks.ts";
+import type { Ledger } from "../ledger/ledger.ts";
 import { latestCheckpoint } from "../ledger/queries.ts";
-import type { FoldedLife, LifeChange } from "./fold.ts";
+import type { FoldedLife, ListeningGap } from "./fold.ts";
 
 /** What one event says about the presence of a nara. */
 export interface ShownPresence {
@@ -80,6 +82,22 @@ export function reportsAbout(name: string, events: readonly SyncEvent[]): Report
     observations: oldestFirst(observations),
   };
 }
+
+/** What a Go nara with the events of this ledger goes by. It believes all of them, whoever has made them. */
+export const reportsInLedger = (ledger: Pick<Ledger, "targeting">, name: string): Reports =>
+  reportsAbout(name, [
+    ...ledger.targeting("observation", name),
+    ...ledger.targeting("checkpoint", name),
+  ]);
+
+/** The times at which these reports stop a Go nara's count of an uptime. Unix ms, the oldest first. */
+export const absencesIn = (
+  observations: readonly SyncEventOf<"observation">[],
+): readonly number[] =>
+  observations
+    .filter(({ payload }) => payload.type === "status-change" && payload.online_state !== "ONLINE")
+    .map(({ tsNs }) => msOf(tsNs))
+    .sort((left, right) => left - right);
 
 /** An uptime at one moment. */
 export interface CountedUptime {
@@ -219,30 +237,39 @@ const certainlyOnlineMs = 60_000;
 /**
  * The oldest status change that is missing. Ask again when it is in the ledger.
  *
- * @param isGuide a guide's gap in listening is the downtime of its plaza, so nobody was online in it
+ * @param isGuide a guide's gap in listening is the downtime of its plaza, so it reports the naras that timed out in it
+ * @param unknownTimes past gaps in which the nara may have been online or not. No absence in them is reported or refuted
  */
 export function missingChange(
   { summary, changes }: FoldedLife,
   reports: Reports,
   isGuide: boolean,
+  unknownTimes: readonly ListeningGap[] = [],
 ): MissingReport | undefined {
+  const knownFromMs = (atMs: number): number =>
+    unknownTimes.find(({ fromMs, toMs }) => fromMs < atMs && atMs < toMs)?.toMs ?? atMs;
   const countedFromMs = reportedUptime({ ...reports, backfillStartS: 0, observations: [] }).atMs;
-  const unreported = changes.find(
-    ({ online, atMs }) =>
-      (online !== "" || isGuide) &&
-      atMs > countedFromMs &&
-      reportedUptime(reports, atMs).isUp !== (online === "ONLINE"),
+  for (const { online, atMs: changedAtMs } of changes) {
+    const atMs = online === "MISSING" ? knownFromMs(changedAtMs) : changedAtMs;
+    if ((online === "" && !isGuide) || atMs <= countedFromMs) continue;
+    if (reportedUptime(reports, atMs).isUp !== (online === "ONLINE"))
+      return statusChange(online, atMs);
+  }
+  // A checkpoint or false reports have stopped the count during the present run. One report answers all of them.
+  const { isUp, atMs: stoppedAtMs } = reportedUptime(reports);
+  const hasGoneOn = stoppedAtMs === countedFromMs || stoppedAtMs < summary.lastSeenMs;
+  if (summary.online !== "ONLINE" || isUp || !hasGoneOn) return undefined;
+  const refutedMs = absencesIn(reports.observations).findLast((atMs) => atMs < summary.lastSeenMs);
+  return statusChange(
+    "ONLINE",
+    nextWholeSecondMs(Math.max(stoppedAtMs, knownFromMs(refutedMs ?? 0))),
   );
-  if (unreported !== undefined) return statusChange(unreported);
-  // A checkpoint, or a false report of another nara, has stopped the count during the present run.
-  const { isUp, atMs } = reportedUptime(reports);
-  const hasGoneOn = atMs === countedFromMs || atMs < summary.lastSeenMs;
-  return summary.online === "ONLINE" && !isUp && hasGoneOn
-    ? statusChange({ online: "ONLINE", atMs: atMs + 1 })
-    : undefined;
 }
 
-const statusChange = ({ online, atMs }: Omit<LifeChange, "restart">): MissingReport => ({
+/** Go naras sort status changes by whole seconds. */
+const nextWholeSecondMs = (ms: number): number => (Math.floor(ms / 1000) + 1) * 1000;
+
+const statusChange = (online: OnlineState, atMs: number): MissingReport => ({
   atNs: nsOfMs(atMs),
   fields: { type: "status-change", importance: 2n, online_state: online || "MISSING" },
 });

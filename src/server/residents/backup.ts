@@ -22,7 +22,6 @@ import {
   type SyncEvent,
 } from "../../nara/events/sync-event.ts";
 import { provenOnlineMs } from "../../nara/life/fold.ts";
-import { afterDowntime } from "../../nara/life/past.ts";
 import type { Nara } from "../../nara/nara.ts";
 import {
   type Acquaintance,
@@ -100,7 +99,7 @@ export function openBackup(deps: BackupDeps) {
     isResident(name) &&
     !(deps.isInCluster && life.online === "ONLINE" && nowMs - life.lastSeenMs <= provenOnlineMs);
 
-  const readSummaries = async (): Promise<readonly Acquaintance[]> => {
+  const readSummaries = async () => {
     const { items, damaged } = await summaryList.read();
     if (damaged > 0) log("warn", `damaged summaries are ignored (${damaged})`);
     const entries = medianEntries(items);
@@ -109,7 +108,7 @@ export function openBackup(deps: BackupDeps) {
     const nowMs = msOf(clock.nowNs());
     return entries
       .filter(({ name }) => !reborn.has(name))
-      .map((one) => ({ ...one, life: afterDowntime(one.life, hasStopped(one, nowMs), nowMs) }));
+      .map((entry) => ({ ...entry, stoppedByMs: hasStopped(entry, nowMs) ? nowMs : undefined }));
   };
 
   const readEvents = async (): Promise<readonly SyncEvent[]> => {
@@ -179,7 +178,8 @@ export function openBackup(deps: BackupDeps) {
     async restore(resident: SavedResident): Promise<void> {
       const { keyring, lives } = resident.runtime;
       for (const entry of await summaries)
-        if (pinAcquaintance(keyring, entry)) lives.restore(entry.name, entry.life);
+        if (pinAcquaintance(keyring, entry))
+          lives.restore(entry.name, entry.life, entry.stoppedByMs);
       await new Promise<void>((resolve) => {
         const cancel = clock.after(maxRestoreWaitMs, resolve);
         void restoreEvents(resident).then(cancel).then(resolve);

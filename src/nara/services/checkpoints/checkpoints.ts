@@ -6,16 +6,18 @@
  * verifies final checkpoints, like all other events.
  *
  * - All figures come from the fold. A nara does not vote about a life whose start it does not know.
- * - It neither proposes nor votes while its figures may be out of date.
+ * - It neither proposes nor votes while its figures may be out of date, and abstains if it is not sure of a dissent.
  */
 
 import type { DropReason } from "../../base/drops.ts";
 import { minCheckpointIntervalS } from "../../base/limits.ts";
-import { nsPerS } from "../../base/nanoseconds.ts";
+import { msOf, nsPerS } from "../../base/nanoseconds.ts";
 import { isTrustedTier, trustTiers } from "../../base/tiers.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
+import { voterTolerance } from "../../events/checkpoint.ts";
 import { latestCheckpointOf, provenOnly } from "../../ledger/queries.ts";
 import { provenOnlineMs } from "../../life/fold.ts";
+import { reportedUptime, reportsInLedger, uptimeAt } from "../../life/reports.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
 import { type ApiOf, builtInService } from "../../runtime/service.ts";
 import { command, query, shortText } from "../../runtime/service-api.ts";
@@ -23,7 +25,7 @@ import { presenceService } from "../presence/presence.ts";
 import { type AnswerView, answerView, type CheckpointsView, chainOf } from "./checkpoints-view.ts";
 import { type Figures, type Proposal, proposal, vote, voteWindowS } from "./messages.ts";
 import { createProposer } from "./proposer.ts";
-import { voteOn } from "./voting.ts";
+import { isNear, voteOn } from "./voting.ts";
 
 /** Longest wait before a vote, so that not all naras vote at the same time (§5). */
 const voteJitterMs = 3000;
@@ -90,6 +92,20 @@ export const checkpointsService = builtInService({
       return isWithinRate(tierOf(subject), votesPerMinuteOfGroup) ? undefined : "rate_limited";
     };
 
+    /**
+     * A Go nara ends its vote after five votes, and needs all of them to agree. So a dissent only helps in the first
+     * round, and only if Go naras with the same events would arrive at the same uptime.
+     */
+    const shouldAbstainFromDissent = (
+      { subject, round }: Proposal,
+      { totalUptimeS }: Figures,
+    ): boolean => {
+      if (!nara.lives.isGoNara(subject)) return false;
+      const reported = reportedUptime(reportsInLedger(nara.ledger, subject));
+      const reportedS = BigInt(Math.floor(uptimeAt(reported, msOf(clock.nowNs())) / 1000));
+      return round === 2n || !isNear(reportedS, totalUptimeS, voterTolerance.totalUptimeS);
+    };
+
     const answer = (proposed: Proposal): void => {
       const figures = figuresOf(proposed.subject);
       if (figures === undefined || whyOutOfDate() !== undefined) return;
@@ -103,6 +119,7 @@ export const checkpointsService = builtInService({
         figures,
         latestId: latestOf(proposed.subject)?.id ?? "",
       });
+      if (!myVote.approved && shouldAbstainFromDissent(proposed, figures)) return;
       nara.after(Math.floor(nara.random.fraction() * voteJitterMs), () => {
         const isLate = clock.nowNs() / nsPerS - proposed.as_of_time > voteWindowS;
         if (isLate || !nara.emit(vote, myVote).ok) return;

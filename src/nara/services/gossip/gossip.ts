@@ -41,6 +41,8 @@ export interface ZineCounts {
  * How long a stopping nara waits for the answers to its last zine (presence-and-life §2, Chau out).
  */
 const lastRoundMs = 500;
+/** In a larger network, gossip has to reach the other Go naras. */
+const reportPush = { periodMs: 30_000, maxReceivers: 12 };
 
 export const gossipService = builtInService({
   name: "gossip",
@@ -100,10 +102,9 @@ export const gossipService = builtInService({
       recentReports: presence.recentReports,
     });
 
-    /** Evidence shows that the receiver is a nara of this program. */
     const needsOnlyDeeds = (receiver: string): boolean =>
       !nara.trust.policy().gossipsLivesTo(nara.trust.tierOf(receiver)) &&
-      nara.ledger.targeting("social", receiver).some(({ payload }) => isEvidence(payload)) &&
+      !nara.lives.isGoNara(receiver) &&
       mode() !== "gossip" &&
       presence.neighbour(receiver)?.status.transportMode !== "gossip";
 
@@ -134,6 +135,24 @@ export const gossipService = builtInService({
       await Promise.all(receivers.map((name) => exchangeZine(name, zineContents(name, contents))));
     };
 
+    /** The id of the last report that was pushed. */
+    let pushedReportId: string | undefined;
+
+    /**
+     * Sends new reports straight to Go naras. They gossip only events of the last five minutes, so a report about an
+     * earlier time would reach only some of them, and their uptimes would differ until the next checkpoint.
+     */
+    const pushReports = (): void => {
+      const latestId = presence.recentReports().at(-1)?.id;
+      if (latestId === undefined || latestId === pushedReportId) return;
+      if (mode() === "mqtt" || presence.hasJustReturned()) return;
+      pushedReportId = latestId;
+      const goNaras = new Set(nara.lives.runningGoNaras());
+      const receivers = reachableNeighbours(nara, presence).filter(({ name }) => goNaras.has(name));
+      for (const { name } of shuffled(receivers, nara.random).slice(0, reportPush.maxReceivers))
+        void exchangeZine(name, zineContents(name));
+    };
+
     return {
       counts: () => counts,
       onCountsChange: countChanges.add,
@@ -146,6 +165,7 @@ export const gossipService = builtInService({
           if (source.path === "zine" && payload.type === "tease")
             counts = { ...counts, lastTease: { eventId: id, from: source.from } };
         });
+        nara.every(() => reportPush.periodMs, pushReports);
         nara.after(firstRoundDelayMs, () => {
           nara.every(
             () => roundPauseMs(presence.own.chattiness()),

@@ -63,6 +63,8 @@ const backoffs = {
   job: { firstMs: 30_000, maxMs: 30_000, maxRetries: 2 },
   /** While the ids of voters are unknown. */
   checkpoints: { firstMs: minuteMs, maxRetries: 5 },
+  /** Until a Go nara has reconnected, or has published its next newspaper. */
+  goReports: { firstMs: 15_000, maxRetries: 5 },
   /** Until a neighbour has answered. */
   ownClout: { firstMs: 5000, maxMs: minuteMs },
   /** Short at first, because a guide may not know this nara yet. Later, their answers change slowly. */
@@ -174,8 +176,20 @@ export const historyService = builtInService({
       return knowsAllIds;
     };
 
+    /**
+     * Go naras observe everybody while this nara is offline. They do not sign their reports, so our own naras do not
+     * pass them on. @returns whether it is done
+     */
+    const fetchGoReports = async (): Promise<boolean> => {
+      const goNaras = nara.trust.policy().signsReports ? nara.lives.runningGoNaras() : [];
+      const peers = callableNames().filter((name) => goNaras.includes(name));
+      const job = jobs.observations(nara.clock.nowNs() - background.spanNs);
+      return goNaras.length === 0 || answeringPeers(await run(job, peers)).length > 0;
+    };
+
     const recover = async (): Promise<void> => {
       await searchForPeers();
+      void retry(fetchGoReports, { ...backoffs.goReports, clock: nara });
       enter("fetching");
       const hooks = { onTaken: count, isEnough: () => eventCount >= sizes().wanted };
       const fetchJob = (job: PullJob, peers?: readonly string[]) => fetch(job, hooks, peers);
@@ -194,6 +208,7 @@ export const historyService = builtInService({
       const thisGap = { sinceNs };
       gap = thisGap;
       await untilCallable();
+      void retry(fetchGoReports, { ...backoffs.goReports, clock: nara });
       const ownTeases = jobs.teases([me.name], sinceNs);
       const askedPeers = rankPeers().slice(0, ownTeases.budget.peers);
       const aboutOthers = [jobs.teases(askedPeers, sinceNs), jobs.missed(sizes(), sinceNs)];

@@ -5,7 +5,6 @@
  * If others see no liveness evidence for 300 s, they call the nara MISSING, and count its next newspaper as a
  * restart. So a nara that nobody can ping sends evidence regularly (§5; docs/explanation/trust-and-life.md).
  */
-
 import { createListeners } from "../../base/listeners.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
@@ -36,11 +35,10 @@ const firstNewspaperMs = 1000;
 const maxSilenceMs = provenOnlineMs - 30_000;
 const evidenceSeenAfterMs = 3000;
 /**
- * From the first hey_there to the next evidence. If a server restarts with its plaza, others come back
- * up to 34 s later, and have missed the hey_theres of its residents. Until they receive something that
- * has a date, they believe the last chaus. (docs/reference/protocol/presence-and-life.md §1, Connection lost)
+ * After an outage of the plaza, Go naras reconnect up to this much later than this nara, and miss all that it has
+ * published until then (docs/reference/protocol/presence-and-life.md §1, Connection lost).
  */
-const secondEvidenceMs = 35_000;
+const goReconnectMs = 35_000;
 /**
  * A new address must stay the same for this time before others are told. Each hey_there causes up
  * to ten howdys.
@@ -67,7 +65,10 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
   let lastHeyThereMs: number | undefined;
   /** By the wall clock, which also counts while the machine sleeps. */
   let lastEvidenceNs: bigint | undefined;
-  let evidenceSeenAtMs = 0;
+  /** Heartbeats that were due while the plaza was closed. After two, Go naras regard this nara as MISSING. */
+  let missedHeartbeats = 0;
+  /** Monotonic ms. Heartbeats wait for the first, and all other messages for the second. */
+  let [mayRejoinAtMs, evidenceSeenAtMs] = [0, 0];
   let announcedAddress = "";
   let cancelAddressChange: Cancel = () => {};
   let omitsChau = false;
@@ -81,14 +82,26 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
 
   /** Such a nara does not use the plaza, and sends its events only in zines. */
   const gossipsOnly = (): boolean => nara.settings.transport.mode() === "gossip";
-  const canSend = (): boolean => nara.plaza.isOpen() || gossipsOnly();
+  const canSend = (): boolean =>
+    (nara.plaza.isOpen() && clock.monotonicMs() >= mayRejoinAtMs) || gossipsOnly();
+  const goReconnectDelayMs = (): number =>
+    nara.lives.runningGoNaras().length > 0 ? goReconnectMs : 0;
+  const holdMessages = (evidenceInMs: number): void => {
+    evidenceSeenAtMs = Math.max(
+      evidenceSeenAtMs,
+      clock.monotonicMs() + evidenceInMs + evidenceSeenAfterMs,
+    );
+  };
 
   /** Notes that others have evidence now, and plans the next one. */
   const noteEvidence = (untilNextMs = evidenceDelayMs(random.fraction())): void => {
     cancelNextEvidence();
     // While the plaza is closed, nobody receives anything. When it opens, evidence is sent again.
-    if (canSend()) lastEvidenceNs = clock.nowNs();
-    cancelNextEvidence = nara.after(untilNextMs, sendEvidence);
+    if (canSend()) [lastEvidenceNs, missedHeartbeats] = [clock.nowNs(), 0];
+    cancelNextEvidence = nara.after(untilNextMs, () => {
+      missedHeartbeats += 1;
+      sendEvidence();
+    });
   };
 
   const sendEvidence = (): void => {
@@ -100,7 +113,7 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
   const sendEvidenceFirst = (): void => {
     sendEvidence();
     nara.after(evidenceSeenAfterMs / 2, sendEvidence);
-    evidenceSeenAtMs = clock.monotonicMs() + evidenceSeenAfterMs;
+    holdMessages(0);
   };
 
   /**
@@ -117,14 +130,15 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
   const sendHeyThere = (): void => {
     const nowMs = clock.monotonicMs();
     if (nowMs - (lastHeyThereMs ?? -Infinity) <= minHeyTherePauseMs) return;
-    const isFirst = lastHeyThereMs === undefined;
+    // Go naras that miss the first hey_there would count a restart for each howdy and newspaper.
+    if (lastHeyThereMs === undefined && goReconnectDelayMs() > 0) holdMessages(goReconnectMs);
     lastHeyThereMs = nowMs;
     own.noteAnnouncement();
     own.addBuzz(buzzOf.ownHeyThere);
     announcedAddress = nara.mesh.address();
     nara.emit(heyThere, heyTherePayload({ ...me, meshIp: announcedAddress }));
     heyThereListeners.notify();
-    noteEvidence(isFirst ? secondEvidenceMs : undefined);
+    noteEvidence(goReconnectMs);
     keptChau.renew();
   };
 
@@ -145,8 +159,21 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
     hasNewcomer = false;
   };
 
+  /**
+   * After a long outage, this nara stays silent until all Go naras are back. Otherwise the first of them would
+   * gossip its heartbeat to the others, which count that as a restart (presence-and-life §5, Mark online).
+   */
   const join = (): void => {
     cancelJoining();
+    const delayMs = missedHeartbeats >= 2 ? goReconnectDelayMs() : 0;
+    mayRejoinAtMs = clock.monotonicMs() + delayMs;
+    if (delayMs === 0) return greet();
+    holdMessages(delayMs);
+    cancelJoining = nara.after(delayMs, greet);
+  };
+
+  const greet = (): void => {
+    mayRejoinAtMs = 0;
     // The last messages may have been lost with the old connection.
     if (lastHeyThereMs !== undefined) sendEvidenceFirst();
     const waitMs = breakSilence();
@@ -173,7 +200,10 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
     keptChau.renew();
     if (nara.mesh.address() === announcedAddress) return;
     cancelAddressChange = nara.after(addressSettledMs, () => {
-      if (nara.plaza.isOpen() && nara.mesh.address() !== announcedAddress) sendHeyThere();
+      if (!nara.plaza.isOpen() || !canSend() || nara.mesh.address() === announcedAddress) return;
+      // An observer that has just woken would take a hey_there without a heartbeat for a restart.
+      sendEvidence();
+      sendHeyThere();
     });
   };
 
@@ -232,6 +262,8 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
       omitsChau = true;
       keptChau.withdraw();
     },
+    /** Others may still regard this nara as absent, and would count a howdy or a zine as a restart. */
+    isHoldingMessages: (): boolean => clock.monotonicMs() < evidenceSeenAtMs,
     sayChau,
     onHeyThereSent: heyThereListeners.add,
     start(): void {

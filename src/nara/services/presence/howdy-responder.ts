@@ -11,6 +11,7 @@ import { copyText } from "../../codec/json-reader.ts";
 import { lifeRecordOf } from "../../neighbours/life-record.ts";
 import { hasToldStatus, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
+import type { Announcer } from "./announcer.ts";
 import { chooseNeighbours, type Howdy, howdy, namesInHowdy, neighboursThatFit } from "./howdy.ts";
 import type { Neighbourhood } from "./neighbourhood.ts";
 import type { OwnState } from "./own-state.ts";
@@ -35,6 +36,7 @@ export function createHowdyResponder(
   nara: ServiceContext,
   own: OwnState,
   neighbourhood: Neighbourhood,
+  announcer: Announcer,
 ) {
   const { me, clock, random } = nara;
   const coordinator = createHowdyCoordinator();
@@ -63,6 +65,7 @@ export function createHowdyResponder(
   };
 
   const sendHowdy = (to: string, seq: number, neighbours: readonly Neighbour[]): void => {
+    if (announcer.isHoldingMessages()) return;
     const draft: Howdy = {
       from: me.name,
       to,

@@ -138,8 +138,7 @@ export function handleMessages(
 
   /** Anybody can send old newspapers again. So they are contacts only of naras that send nothing better. */
   const sendsEvidence = (name: string): boolean =>
-    lives.lifeOf(name).online !== "" &&
-    ledger.targeting("social", name).some(({ payload }) => isEvidence(payload));
+    lives.lifeOf(name).online !== "" && !lives.isGoNara(name);
 
   const onNewspaper = ({ payload: { from, status } }: Message<Newspaper>): void => {
     const { uptimeS } = status.hostStats;

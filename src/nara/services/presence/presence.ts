@@ -61,7 +61,7 @@ export const presenceService = builtInService({
     const neighbourhood = createNeighbourhood(nara);
     const own = createOwnState(nara, neighbourhood);
     const announcer = createAnnouncer(nara, own, neighbourhood);
-    const howdys = createHowdyResponder(nara, own, neighbourhood);
+    const howdys = createHowdyResponder(nara, own, neighbourhood, announcer);
     const reporter = createReporter(nara);
     const checkSilence = createSilenceCheck(nara, neighbourhood, unanswered.notify);
     let hasLeft = false;
@@ -112,7 +112,8 @@ export const presenceService = builtInService({
       checkSilence();
     };
 
-    const hasJustReturned = (): boolean => listening.hadGapWithin(catchingUpMs);
+    const hasJustReturned = (): boolean =>
+      listening.hadGapWithin(catchingUpMs) || announcer.isHoldingMessages();
 
     announcer.onHeyThereSent(howdys.heyThereSent);
     neighbourhood.onChange(({ after }) => reporter.note(after.name));

@@ -5,7 +5,13 @@
 import { observation } from "../../events/observation.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { foldInput } from "../../life/lives.ts";
-import { missingChange, missingRestart, missingStart, reportsAbout } from "../../life/reports.ts";
+import {
+  missingChange,
+  missingRestart,
+  missingStart,
+  reportsAbout,
+  reportsInLedger,
+} from "../../life/reports.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { zineSpanNs } from "../../sync/zine.ts";
 
@@ -37,13 +43,14 @@ export function createReporter(nara: ServiceContext) {
       ({ online }) => subject !== me.name || online === "ONLINE",
     );
     const life = { ...folded, changes };
-    const events = [
-      ...ledger.targeting("observation", subject).filter(({ id }) => ledger.isTrusted(id)),
-      ...ledger.targeting("checkpoint", subject),
-    ];
-    const reports = reportsAbout(subject, events);
+    const reports = reportsAbout(subject, lives.believedEventsAbout(subject));
+    const unknownTimes = lives.isGoNara(subject)
+      ? listening.gaps().filter(({ toMs }) => toMs < Infinity)
+      : [];
+    // Go naras may not have received an untrusted report. Those that have believe it, so both views must be right.
     const missing =
-      missingChange(life, reports, isGuide()) ??
+      missingChange(life, reports, isGuide(), unknownTimes) ??
+      missingChange(life, reportsInLedger(ledger, subject), isGuide(), unknownTimes) ??
       (isInformed ? (missingRestart(life, reports) ?? missingStart(life, reports)) : undefined);
     if (missing === undefined) return false;
     const { fields, atNs } = missing;
