@@ -55,3 +55,7 @@ test("unsigned numbers do not change the restarts of a nara that is known", () =
   const unsigned = { ...restartAt(2000, 9, "gopher"), emitter: "" };
   expect(pastOf([unsigned], watched).restarts).toBe(watched.restarts);
 });
+
+test("the uptime ends with the summary, so the fold does not count the rest of the gap twice", () => {
+  expect(pastOf([changeAt(10_000, "OFFLINE")], watched, false)).toEqual(watched);
+});

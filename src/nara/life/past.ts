@@ -69,7 +69,8 @@ export function pastFromReports(
   const observations = oldestFirst([...all.observations, ...ownChanges]);
   const counted = reportedUptime(
     { ...all, observations, checkpoint: reports.checkpoint },
-    untilMs,
+    // The fold counts the time after the summary.
+    lastSeenMs + (online === "MISSING" ? provenOnlineMs : 0),
     { atMs: known.lastSeenMs, uptimeMs: known.uptimeMs, isUp: isRunning(known) },
   );
   const isHeardOfLongAgo =
