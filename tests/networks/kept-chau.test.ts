@@ -3,7 +3,10 @@ import { expect, test } from "vitest";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { chauTopic } from "../../src/nara/events/presence.ts";
 import { decodeSyncEvent, mentionsOf } from "../../src/nara/events/sync-event.ts";
+import { presenceService } from "../../src/nara/services/presence/presence.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createKnownLooks, isCharacterKnown } from "../../src/ui/base/known-looks.ts";
+import { openBrowser } from "../../src/ui/testing/memory-page-values.ts";
 import { createNetwork, onlineStates } from "../support/network.ts";
 
 const secondsOf = ({ tsNs }: { readonly tsNs: bigint }): number => Number(tsNs) / 1e9;
@@ -59,4 +62,42 @@ test("a nara that is online contradicts a chau that it has not said, unless it i
   await publish(left.at(-1));
   expect(onlineStates(bob)).toEqual({ alice: "ONLINE" });
   expect(contradicted()).toBe(1);
+});
+
+test.for([
+  { hasLastWill: true, online: "OFFLINE" },
+  { hasLastWill: false, online: "MISSING" },
+])(
+  "a neighbour that is killed before its first newspaper is listed as $online, also after a reload",
+  async ({ hasLastWill, online }) => {
+    const { clock, broker, join } = createNetwork({ crypto: createSimulatedCrypto() });
+    const bob = join("bob");
+    await clock.pass({ minutes: 1 });
+    const browser = openBrowser();
+    const listedOnNewPage = () => createKnownLooks(browser)(bob.view().neighbours);
+    const lastWills: string[] = [];
+    const alice = join("alice", { leaveChau: (event) => void lastWills.push(event) });
+    while (bob.view().neighbours.length === 0) await clock.pass({ ms: 100 });
+    expect(listedOnNewPage().map(isCharacterKnown)).toEqual([false]);
+
+    const lastWill = lastWills.at(-1) ?? "";
+    alice.runtime.apiOf(presenceService).omitChau();
+    await Promise.all([alice.stop(), clock.pass({ seconds: 30 })]);
+    if (hasLastWill) broker.inject(chauTopic, utf8(lastWill));
+    await clock.pass({ minutes: 10 });
+    expect(listedOnNewPage()).toMatchObject([{ name: "alice", online }]);
+    expect(listedOnNewPage().map(isCharacterKnown)).toEqual([false]);
+  },
+);
+
+test("the last will of a nara whose hey_there was missed makes it known as offline", async () => {
+  const { clock, alice, left, join, publish } = await startNaras();
+  const lastWill = left.at(-1);
+  alice.runtime.apiOf(presenceService).omitChau();
+  await Promise.all([alice.stop(), clock.pass({ seconds: 20 })]);
+  const carol = join("carol");
+  await clock.pass({ seconds: 10 });
+  await publish(lastWill);
+  await clock.pass({ minutes: 15 });
+  expect(onlineStates(carol).alice).toBe("OFFLINE");
 });

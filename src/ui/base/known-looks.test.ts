@@ -27,7 +27,7 @@ test("the sleeping nara of a person keeps its latest nickname, and is still know
   expect(rememberedNaras(browser)).toMatchObject([{ name: asleep.name, nickname: "Ben" }]);
 });
 
-test("a nara that this page has never seen online is shown only if its looks are known", () => {
+test("a nara that this browser has never seen online is shown only if its looks are known", () => {
   const withKnownLooks = createKnownLooks(openBrowser());
   withKnownLooks([fox]);
   const absent = (name: string): NeighbourView => ({ ...fox, name, online: "OFFLINE" });
@@ -40,10 +40,14 @@ test("a nara that this page has never seen online is shown only if its looks are
   expect(shown.map(({ name }) => name)).toEqual([fox.name, "with-status"]);
 });
 
-test("a neighbour who leaves before its first newspaper stays in the list", () => {
-  const withKnownLooks = createKnownLooks(openBrowser());
+test("a neighbour who leaves before its first newspaper stays listed, also in another tab or after a gap", () => {
+  const browser = openBrowser();
+  const withKnownLooks = createKnownLooks(browser);
   withKnownLooks([beforeNewspaper(fox)]);
   const offline = beforeNewspaper({ ...fox, online: "OFFLINE" });
+  expect(withKnownLooks([offline])).toEqual([offline]);
+  expect(createKnownLooks(browser)([offline])).toEqual([offline]);
+  withKnownLooks([]);
   expect(withKnownLooks([offline])).toEqual([offline]);
 });
 

@@ -12,8 +12,8 @@ import { browserBadge } from "./names.ts";
 import { type PageValues, parseJson } from "./page-values.ts";
 
 /**
- * Remembers the looks that are known, and fills in those that are missing. Omits absent naras without looks,
- * unless this page has seen them online: the guides tell a nara about hundreds of strangers that it has never met.
+ * Remembers the naras that are online, and fills in the looks that are missing. Omits absent naras without looks,
+ * unless this browser has seen them online: the guides tell a nara about hundreds of strangers that it has never met.
  */
 export type WithKnownLooks = (neighbours: readonly NeighbourView[]) => readonly NeighbourView[];
 
@@ -35,6 +35,7 @@ export type RememberedNara = Looks & { readonly name: string };
 export const rememberedNaras = (values: PageValues): readonly RememberedNara[] =>
   [...parseKnownLooks(readStored(values))]
     .map(([key, looks]): RememberedNara => ({ ...JSON.parse(looks), name: nameIn(key) }))
+    .filter(isCharacterKnown)
     .filter(({ flair, character }) => flair === browserBadge || character !== undefined);
 
 const readStored = (values: PageValues): string => values.read(storageKey) ?? "";
@@ -42,8 +43,6 @@ const readStored = (values: PageValues): string => values.read(storageKey) ?? ""
 export const createKnownLooks = (values: PageValues): WithKnownLooks => {
   let stored = "";
   let known = new Map<string, string>();
-  /** The previous result. A neighbour can leave before its first newspaper has arrived. */
-  let shownKeys = new Set<string>();
 
   /** Other tabs add looks, too. */
   const readAgain = (): void => {
@@ -52,10 +51,12 @@ export const createKnownLooks = (values: PageValues): WithKnownLooks => {
     known = new Map([...known, ...parseKnownLooks(stored)].slice(-maxKnownLooks));
   };
 
+  /** A neighbour can leave before its first newspaper, so it is stored without looks until that arrives. */
   const remember = (neighbours: readonly NeighbourView[]): void => {
     const added = neighbours
-      .filter((one) => one.online === "ONLINE" && one.publicKey !== "" && isCharacterKnown(one))
+      .filter((one) => one.online === "ONLINE" && one.publicKey !== "")
       .slice(0, maxKnownLooks)
+      .filter((one) => isCharacterKnown(one) || !known.has(keyOf(one)))
       .map((one) => [keyOf(one), looksOf(one)] as const)
       .filter(([key, looks]) => known.get(key) !== looks);
     if (added.length === 0) return;
@@ -73,14 +74,13 @@ export const createKnownLooks = (values: PageValues): WithKnownLooks => {
     readAgain();
     const neighbours = current.map(withCharacter);
     remember(neighbours);
-    const shown = neighbours.flatMap((one) => {
+    return neighbours.flatMap((one) => {
       if (isCharacterKnown(one)) return one;
-      const looks = known.get(keyOf(one));
-      if (looks !== undefined) return { ...one, ...JSON.parse(looks) };
-      return one.online === "ONLINE" || shownKeys.has(keyOf(one)) ? one : [];
+      const json = known.get(keyOf(one));
+      if (json === undefined) return one.online === "ONLINE" ? one : [];
+      const looks: Looks = JSON.parse(json);
+      return isCharacterKnown(looks) ? { ...one, ...looks } : one;
     });
-    shownKeys = new Set(shown.map(keyOf));
-    return shown;
   };
 };
 
