@@ -225,11 +225,9 @@ async function startComponents(
   };
   const port = await listen(web, options.port, "--port");
   if (certificate !== undefined) renewCertificate(web as HttpsServer, certificate, log);
-  const tcp = createTcpServer(sources, (client) => {
-    const seat = villages.seat(firstVillage, client.source);
-    if (seat.ok) client.onClose(seat.value.leave);
-    villages.first.admit(client, residents.recentMessagesOn);
-  });
+  const tcp = createTcpServer(sources, (client) =>
+    villages.first.admit(client, residents.recentMessagesOn),
+  );
   const tcpPort =
     options.plazaTcp === undefined
       ? undefined

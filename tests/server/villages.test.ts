@@ -61,8 +61,20 @@ test.concurrent("with --village-size off, all live in the first village", async 
   expect(await villagesOf(relay, ["alice"], { wish: { village: 7, near: "" } })).toEqual([1]);
 });
 
-test.concurrent("a Go nara counts for the first village, and neither messages nor calls leave a village", async (context) => {
+test.concurrent("naras that can only live in the first village leave its places to visitors", async (context) => {
   const relay = await relayFor(context, "--village-size 2");
+  for (const index of [1, 2, 3]) {
+    await joinPlaza(relay.server, `go-${index}`, { at: "tcp" });
+    await joinPlaza(relay.server, `tool-${index}`, { at: "/mqtt" });
+    expect((await relay.openRawTunnel(`without-wish-${index}`)).village).toBe(1);
+  }
+  expect(await villagesOf(relay, ["alice", "bob", "carol"])).toEqual([1, 1, 2]);
+  expect(await relay.metric("visitors")).toBe(6);
+});
+
+test.concurrent("neither messages nor calls leave a village", async (context) => {
+  const relay = await relayFor(context, "--village-size 2");
+  await relay.openRawTunnel("erin", anywhere);
   const filter = "nara/plaza/#";
   const goNara = await joinPlaza(relay.server, "go", { at: "tcp", filter });
   const alice = await relay.join("alice", anywhere);

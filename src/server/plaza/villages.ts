@@ -78,6 +78,11 @@ interface Village {
 }
 
 const tendEveryMs = 2000;
+/**
+ * The census label of naras that can only live in the first village. They do not count for its size, because
+ * they would otherwise fill it, and never meet a visitor. Clients without a tunnel are not counted at all.
+ */
+const unassignedLabel = "unassigned";
 const noRoomText = "this server has no room for another village";
 
 export function createVillages(deps: VillagesDeps) {
@@ -218,14 +223,18 @@ export function createVillages(deps: VillagesDeps) {
     return village;
   };
 
-  /** Opens the village if it rests. A refusal is for the nara's person. */
-  const seat = (id: VillageId, source: Source): Outcome<Seat> => {
+  /**
+   * Opens the village if it rests. A refusal is for the nara's person.
+   *
+   * @param label under which the census counts the nara
+   */
+  const seat = (id: VillageId, source: Source, label = labelOf(id)): Outcome<Seat> => {
     const isAwake = isInhabited(id) || villages.get(id)?.state.is === "host";
     const village = isAwake ? open(id, source) : wake(id, source);
     if (!village.ok) return village;
     return accept({
       plaza: village.value.plaza,
-      leave: use(village.value, census.add(labelOf(id))),
+      leave: use(village.value, census.add(label)),
       async whenReady() {
         const state = await whenSettled(village.value);
         if (state.is === "host") await state.residents.joined;
@@ -328,8 +337,8 @@ export function createHomes({ store, villages, villageSize }: HomesDeps) {
     return village;
   };
 
-  const seatIn = (village: number, source: Source) => {
-    const seat = villages.seat(village, source);
+  const seatIn = (village: number, source: Source, label?: string) => {
+    const seat = villages.seat(village, source, label);
     return seat.ok ? accept({ ...seat.value, village }) : seat;
   };
 
@@ -342,7 +351,8 @@ export function createHomes({ store, villages, villageSize }: HomesDeps) {
       wish: VillageWish | undefined,
       source: Source,
     ): Promise<Outcome<Seat & { readonly village: number }>> {
-      if (wish === undefined || villageSize === undefined) return seatIn(firstVillage, source);
+      if (wish === undefined || villageSize === undefined)
+        return seatIn(firstVillage, source, unassignedLabel);
       const home = await homeOf(name);
       const ofFriend = home === undefined && wish.near !== "" ? await homeOf(wish.near) : undefined;
       // Nothing waits between the choice and the seat, so a crowd does not choose the same last place.
