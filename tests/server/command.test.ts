@@ -14,7 +14,7 @@ test("--help names every option", async () => {
   const options =
     `port host lan tls-cert tls-key public-url origin embed-on trust-proxy plaza plaza-user
     plaza-pass plaza-insecure plaza-tcp residents souls memory-mode transport read-only calm-residents
-    quiet-hours memories dump mesh-ports mesh-host mesh-domain mesh-cidr mesh-port allow-egress nats api
+    quiet-hours memories dump mesh-ports mesh-host mesh-domain mesh-port allow-egress nats api
     village-size metrics config verbose version help`.split(/\s+/);
   const { code, stdout } = await runServer(["--help"]);
   expect(code).toBe(0);

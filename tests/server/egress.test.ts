@@ -202,7 +202,6 @@ describe("with public addresses", () => {
   test.each([
     ["--mesh-host", "mesh.example", "9.9.8.8", "--mesh-ports"],
     ["--mesh-domain", "mesh.example", "9.9.8.8", "--mesh-port"],
-    ["--mesh-cidr", "11.0.0.0/24", "11.0.0.200", "--mesh-port"],
   ])("the public address of %s cannot be called", async (option, value, own, portOption) => {
     const { first, last } = await freeRange();
     const ports = portOption === "--mesh-port" ? `${first}` : `${first}-${last}`;

@@ -2,7 +2,6 @@
 import { randomBytes } from "node:crypto";
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import type { MeshRequest, MeshResponse } from "../../src/nara/base/ports.ts";
-import { startHttpPeer } from "./support/peers.ts";
 import {
   call,
   type JoinedNara,
@@ -80,23 +79,6 @@ describe("kinds of addresses", () => {
       expect((await callHost(host)).status, host).toBe(421);
     }
     expect((await relay.shakeHands("no_host")).outcome).toMatch(/^1008 \w/);
-  });
-
-  test("with --mesh-cidr, each nara has an IP address, and calls others from it", async () => {
-    const { first: port } = await freeRange();
-    const { alice, bob } = await startWithTwoNaras(
-      `--mesh-cidr 127.1.0.0/16 --mesh-port ${port} --allow-egress 127.0.0.1`,
-    );
-    expect(alice.address).toMatch(new RegExp(`^127\\.1\\.\\d+\\.\\d+:${port}$`));
-    expect([(await call(alice.address)).text, (await call(bob.address)).text]).toEqual([
-      "alice",
-      "bob",
-    ]);
-    const peer = await startHttpPeer((request, response) =>
-      response.end(request.socket.remoteAddress),
-    );
-    onTestFinished(peer.stop);
-    expect(`${await alice.ask(peer.address)}:${port}`).toBe(`200 ${alice.address}`);
   });
 });
 

@@ -264,7 +264,7 @@ test.concurrent.for(["SIGTERM", "SIGKILL"] as const)(
 
 test("a class of 100 behind one address uses the page, the plaza, tunnels and a village together", async (context) => {
   const { first } = await freeRange();
-  const relay = await relayFor(context, `--mesh-cidr 127.43.0.0/23 --mesh-port ${first}`);
+  const relay = await relayFor(context, `--mesh-domain school.test --mesh-port ${first}`);
   const from = "127.1.0.1";
   const files = Object.keys(filesIn(join(buildFolder, "page"))).filter(
     (name) => !name.endsWith(".br"),

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { readIpv4Prefix } from "../relay/addresses.ts";
 import { readEgressList } from "../relay/egress-policy.ts";
 import { ipRangesOf, isInRanges, isPublic, parseAuthority } from "./network-address.ts";
 
@@ -111,22 +110,5 @@ test("the egress list accepts hosts with ports, ranges and addresses, and refuse
   expect(readEgressList("")).toEqual({ ok: true, value: { authorities: [], ranges: [] } });
   for (const text of ["nara.example", "10.0.0.0/33", "*", "10.0.0.0/8,x y:1", "http://a:1"]) {
     expect(readEgressList(text), text).toMatchObject({ ok: false });
-  }
-});
-
-test("a prefix for addresses must be complete, IPv4, and of a useful size", () => {
-  expect(readIpv4Prefix("127.1.0.0/16")).toEqual({
-    ok: true,
-    value: { first: 0x7f010000, count: 65_536 },
-  });
-  for (const text of [
-    "127.1.0.1/16",
-    "127.1.0.0",
-    "127.1.0.0/31",
-    "10.0.0.0/4",
-    "fd00::/8",
-    "300.0.0.0/8",
-  ]) {
-    expect(readIpv4Prefix(text), text).toMatchObject({ ok: false });
   }
 });

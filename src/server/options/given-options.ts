@@ -20,6 +20,12 @@ interface GivenOption {
 }
 export type GivenOptions = ReadonlyMap<OptionName, GivenOption>;
 
+/** An unknown variable is ignored. These are refused, because the server would silently behave differently. */
+const removedOptions = new Map([
+  ["bus", "--bus is now --nats, which needs JetStream (docs/how-to/more-than-one-server.md)"],
+  ["mesh-cidr", "--mesh-cidr was removed. Use --mesh-domain (docs/how-to/go-naras.md)"],
+]);
+
 /**
  * Options on the command line replace those in the environment, which replace those in the
  * configuration file.
@@ -28,11 +34,10 @@ export function collectOptions(
   args: readonly string[],
   environment: Environment,
 ): Outcome<GivenOptions> {
-  // Other unknown variables are ignored, but the servers would then be separate worlds.
-  if (environment.NARA_TAB_BUS || args.some((word) => /^--bus(=|$)/.test(word)))
-    return refuse(
-      "--bus is now --nats, which needs JetStream (docs/how-to/more-than-one-server.md)",
-    );
+  for (const [name, error] of removedOptions) {
+    const isArgument = args.some((word) => word.split("=")[0] === `--${name}`);
+    if (isArgument || environment[variableOf(name)]) return refuse(error);
+  }
   const fromArguments = readArguments(args);
   if (!fromArguments.ok) return fromArguments;
   const given = new Map([...readEnvironment(environment), ...fromArguments.value]);
@@ -49,7 +54,7 @@ export const usage = (name: OptionName): string => {
   return "value" in row ? `--${name} ${row.value}` : `--${name}`;
 };
 
-export const variableOf = (name: OptionName): string =>
+export const variableOf = (name: string): string =>
   `NARA_TAB_${name.toUpperCase().replaceAll("-", "_")}`;
 
 /** Tells `parseArgs` which options take a value. */
@@ -139,7 +144,7 @@ function readConfigFile(file: string): Outcome<GivenOptions> {
   for (const [name, value] of Object.entries(content)) {
     const label = `${quoted(name)} in ${file}`;
     if (!isOption(name) || ["config", "help", "version"].includes(name)) {
-      return refuse(`${label} is not an option (see --help)`);
+      return refuse(removedOptions.get(name) ?? `${label} is not an option (see --help)`);
     }
     if (value === false && !("value" in optionTable[name])) continue;
     const text = textOfValue(optionTable[name], value);

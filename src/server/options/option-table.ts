@@ -24,7 +24,6 @@ import { logFormats } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { ipRangesOf, loopbackRanges, privateRanges } from "../base/network-address.ts";
 import { parseNatsUrl } from "../cluster/nats-link.ts";
-import { readIpv4Prefix } from "../relay/addresses.ts";
 import { readEgressList } from "../relay/egress-policy.ts";
 
 export interface OptionRow {
@@ -391,7 +390,7 @@ export const optionTable = {
     preset: "7500-7999",
     onPlatform: "off",
     inCluster: "off",
-    excludes: ["mesh-domain", "mesh-cidr"],
+    excludes: ["mesh-domain"],
     help: "ports at which others call this server's naras, one for each; off: none",
     schema: v.union([off, portRange], "must be like 7500-7999 or off"),
   },
@@ -401,20 +400,14 @@ export const optionTable = {
     schema: v.pipe(v.string(), v.regex(/^[A-Za-z0-9.-]{1,253}$/, "must be a host")),
   },
   "mesh-domain": {
-    excludes: ["mesh-cidr"],
     value: "DOMAIN",
     help: "instead of ports: each nara is called at NAME.DOMAIN, all at one port",
     schema: domain,
   },
-  "mesh-cidr": {
-    value: "PREFIX",
-    help: "instead of ports: each nara gets an IPv4 address from this range",
-    schema: readBy(readIpv4Prefix),
-  },
   "mesh-port": {
     value: "PORT",
     preset: String(meshPort),
-    help: "port of --mesh-domain and --mesh-cidr",
+    help: "port of --mesh-domain; Go naras can only ping the default one",
     schema: wholeNumber(1, highestPort),
   },
   "allow-egress": {

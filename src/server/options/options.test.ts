@@ -93,16 +93,11 @@ test("residents have the same settings as a nara in a page", () => {
   });
 });
 
-test("naras with a tunnel can have a port, a host or an IP address of their own", () => {
+test("naras with a tunnel can have a host name of their own", () => {
   expect(optionsOf("--mesh-domain relay.example").mesh).toEqual({
     mode: "hosts",
     domain: "relay.example",
     port: 7433,
-  });
-  expect(optionsOf("--mesh-cidr 127.1.0.0/16 --mesh-port 7434").mesh).toEqual({
-    mode: "prefix",
-    prefix: { first: 0x7f010000, count: 65_536 },
-    port: 7434,
   });
 });
 
@@ -173,12 +168,11 @@ test("a wrong option is refused in one line that names it", () => {
     ["--mesh-ports 0-70000", /^--mesh-ports must be/],
     ["--mesh-host a/b", /^--mesh-host must be a host, not "a\/b"/],
     ["--mesh-domain Relay/x", /^--mesh-domain must be a domain like relay.example, not "Relay\/x"/],
-    ["--mesh-cidr 127.1.0.0", /^--mesh-cidr: The range must be like 127.1.0.0\/16/],
-    ["--mesh-cidr 127.1.0.1/16", /^--mesh-cidr: .* first address: 127.1.0.0\/16/],
+    ["--mesh-cidr 127.1.0.0/16", /^--mesh-cidr was removed. Use --mesh-domain/],
     ["--mesh-port 0", /^--mesh-port must be 1 to 65535/],
     [
-      "--mesh-cidr 127.1.0.0/16 --mesh-ports 1-2",
-      /^--mesh-ports and --mesh-cidr cannot be used together/,
+      "--mesh-domain relay.example --mesh-ports 1-2",
+      /^--mesh-ports and --mesh-domain cannot be used together/,
     ],
     ["--nats redis://a", /^--nats: each address must be like nats:/],
     ["--nats nats://a --nats-password b", /^--nats-password needs --nats-user too/],
@@ -197,6 +191,7 @@ test("a wrong option is refused in one line that names it", () => {
   ];
   for (const [line, refusal] of cases) expect(refusalOf(line), line).toMatch(refusal);
   expect(refusalOf("--verbose", { NARA_TAB_PORT: "http" })).toMatch(/^NARA_TAB_PORT must be/);
+  expect(refusalOf("--verbose", { NARA_TAB_MESH_CIDR: "10.9.0.0/16" })).toMatch(/--mesh-domain/);
 });
 
 test.for([

@@ -208,9 +208,8 @@ function optionsFrom(
 }
 
 function addressingFrom(values: Values): Addressing | undefined {
-  const { meshPort: port, meshDomain: domain, meshCidr: prefix, meshPorts: range } = values;
+  const { meshPort: port, meshDomain: domain, meshPorts: range } = values;
   if (domain !== undefined) return { mode: "hosts", domain, port };
-  if (prefix !== undefined) return { mode: "prefix", prefix, port };
   if (range !== undefined) return { mode: "ports", range };
   // A Go nara gives up its postcard at the first announced address that it cannot call.
   const mayMeetGoNaras = values.plaza.length > 0 || values.plazaTcp !== undefined;

@@ -18,10 +18,7 @@ import type { Bus } from "../cluster/bus.ts";
 import type { Source, Sources } from "../entry/sources.ts";
 
 /** A call to a nara at another server. Never rejects. */
-export type Egress = (
-  caller: { readonly name: string; readonly source: Source },
-  ...call: Parameters<Call>
-) => Promise<CallResult>;
+export type Egress = (caller: Source, ...call: Parameters<Call>) => Promise<CallResult>;
 
 /** What an open call takes besides its bodies: its heads, its objects and its timers. */
 const bytesPerCall = 32 * 1024;

@@ -35,17 +35,6 @@ test("the server's networks and public addresses are forbidden, and read again a
   expect(await isOpen("9.9.9.9")).toBe(false);
 });
 
-test("the range of --mesh-cidr is forbidden, also if it is public", async () => {
-  const isOpen = await createOpenInternet({
-    nowMs: () => 0,
-    publicHosts: [],
-    addressing: { mode: "prefix", prefix: { first: 11 * 2 ** 24, count: 256 }, port: 7433 },
-    resolve: async () => [],
-    interfaceNetworks: () => [],
-  })();
-  expect(["11.0.0.200", "11.0.1.1"].map(isOpen)).toEqual([false, true]);
-});
-
 test("the names that the operator gives lead to this server, with or without a port", () => {
   const ports = { mode: "ports", range: { first: 7500, last: 7999 } } as const;
   const hosts = { mode: "hosts", domain: "relay.example", port: 7433 } as const;

@@ -19,7 +19,7 @@ import {
   readIpRange,
 } from "../base/network-address.ts";
 import { interfaceAddresses } from "../entry/request-rules.ts";
-import { type Addressing, ipv4Text } from "./addresses.ts";
+import type { Addressing } from "./addresses.ts";
 
 export interface EgressList {
   /** `host:port`, as `parseAuthority` writes them. */
@@ -90,8 +90,6 @@ export interface OpenInternetDeps {
    * its public address, so only these names lead to it.
    */
   readonly publicHosts: readonly string[];
-  /** With `--mesh-cidr`, a whole range leads to this machine, although no network interface has it. */
-  readonly addressing?: Addressing;
   readonly resolve: Resolve;
   /** Networks of this machine's interfaces, like `192.0.2.7/24`. Tests replace it. */
   readonly interfaceNetworks?: () => readonly string[];
@@ -118,10 +116,7 @@ export function createOpenInternet(deps: OpenInternetDeps): OpenInternet {
   const readRule = async (): Promise<(address: string) => boolean> => {
     await resolveHosts();
     const ownAddresses = [...addressesOfHosts.values()].flat();
-    const own = [
-      ...ipRangesOf(...interfaceNetworks(), ...ownAddresses),
-      ...meshRangesOf(deps.addressing),
-    ];
+    const own = ipRangesOf(...interfaceNetworks(), ...ownAddresses);
     return (address) => isPublic(address) && !isInRanges(address, own);
   };
   return () => {
@@ -142,7 +137,6 @@ export const openInternetOf = (
     nowMs: clock.monotonicMs,
     resolve: resolveHost,
     publicHosts: publicHostsOf(settings),
-    addressing: settings.addressing,
   });
 
 /** The names that lead to this server from outside. In host mode, every name in the domain does. */
@@ -163,13 +157,6 @@ export function publicHostsOf({
   ];
 }
 
-/** The range of `--mesh-cidr`. */
-const meshRangesOf = (addressing: Addressing | undefined): readonly IpRange[] => {
-  if (addressing?.mode !== "prefix") return [];
-  const { first, count } = addressing.prefix;
-  return ipRangesOf(`${ipv4Text(first)}/${32 - Math.log2(count)}`);
-};
-
 const readInterfaceNetworks = (): readonly string[] =>
   interfaceAddresses().flatMap(({ cidr }) => (cidr === null ? [] : [cidr]));
 
@@ -182,10 +169,8 @@ export type EgressHint = (target: Authority) => void;
  * @param addressing how naras of this server get their addresses.
  */
 export function createEgressHint(log: Log, addressing: Addressing): EgressHint {
-  const mayBeOurs = ({ host, port }: Authority): boolean =>
-    addressing.mode === "ports"
-      ? addressing.range.first <= port && port <= addressing.range.last
-      : isInRanges(host, meshRangesOf(addressing));
+  const mayBeOurs = ({ port }: Authority): boolean =>
+    addressing.mode === "ports" && addressing.range.first <= port && port <= addressing.range.last;
   let isGiven = false;
   return (target) => {
     const { host, text } = target;

@@ -46,7 +46,6 @@ interface EgressDeps extends Pick<ServerContext, "clock" | "metrics"> {
   readonly announced: Pick<Announcements, "has" | "isAt" | "confirm">;
   readonly openInternet: OpenInternet;
   readonly hint: EgressHint;
-  localAddressOf(name: string, remote: string): string | undefined;
 }
 
 interface PingedNara extends NaraKey {
@@ -158,7 +157,7 @@ export function createEgress(deps: EgressDeps): Egress {
     return accept(nara.body);
   };
 
-  return async ({ name, source }, head, body, token) => {
+  return async (source, head, body, token) => {
     const target = targetOf(head, body);
     if (!target.ok) return target;
     const address = await addressOf(target.value);
@@ -176,7 +175,6 @@ export function createEgress(deps: EgressDeps): Egress {
             onProgress: token?.onProgress,
             authority: target.value,
             address: address.value,
-            localAddress: deps.localAddressOf(name, address.value),
             timeoutMs: tunnelLimits.exchangeTimeoutMs,
             maxAnswerBytes: maxBatchBytes,
           });
@@ -270,7 +268,6 @@ interface OutgoingRequest extends Pick<RequestHead, "method" | "target" | "field
   readonly authority: Authority;
   /** The IP address that was checked. The name in `authority` is not looked up again. */
   readonly address: string;
-  readonly localAddress?: string | undefined;
   /** The certificate must be valid for the name in `authority`. */
   readonly usesTls?: boolean;
   /** Headers that the server itself has made. Unlike `fields`, they are not filtered. */
@@ -290,7 +287,7 @@ const isMeshHeader = (name: string): boolean =>
  */
 const requestOverHttp = (
   sources: Sources,
-  { caller, authority, address, localAddress, method, body, ...outgoing }: OutgoingRequest,
+  { caller, authority, address, method, body, ...outgoing }: OutgoingRequest,
 ): Promise<CallResult> =>
   new Promise((resolve) => {
     const sent = (outgoing.usesTls ? requestOverTls : request)({
@@ -298,7 +295,6 @@ const requestOverHttp = (
       agent: false,
       host: address,
       port: authority.port,
-      ...(localAddress !== undefined && { localAddress }),
       method,
       path: outgoing.target,
       headers: {

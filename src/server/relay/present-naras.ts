@@ -3,7 +3,6 @@
  * Each has a name of its own, a village, an address, and subscriptions on the bus. If the same nara connects
  * again, here or at another relay, the newer connection stays.
  */
-
 import { randomUUID } from "node:crypto";
 import { LRUCache } from "lru-cache";
 import { accept, refuse } from "../../nara/base/outcome.ts";
@@ -228,7 +227,7 @@ export function createRoutes(deps: RoutesDeps) {
       counted(head, () => callRelayed(firstVillage, name, source, head, body, token)),
     /** The calls of a nara of this relay. */
     fromNara:
-      ({ name, village }: NaraInVillage, source: Source): Call =>
+      ({ village }: NaraInVillage, source: Source): Call =>
       (head, body, token) =>
         counted(head, async () => {
           const target = deps.addressesIn(village).nameAt(head.authority.toLowerCase());
@@ -236,9 +235,7 @@ export function createRoutes(deps: RoutesDeps) {
           if (relayed?.ok) metrics.add("neighbour_requests", 1);
           if (relayed !== undefined) return relayed;
           const isOutside = target === undefined && village === firstVillage;
-          return isOutside
-            ? deps.egress({ name, source }, head, body, token)
-            : refuse("unreachable");
+          return isOutside ? deps.egress(source, head, body, token) : refuse("unreachable");
         }),
   };
 }

@@ -20,11 +20,9 @@ import { type Store, tables } from "../store/store.ts";
 import {
   type Addressing,
   createHostAddresses,
-  createSlotAddresses,
+  createPortAddresses,
   insideDomain,
   type MeshAddresses,
-  portSlots,
-  prefixSlots,
 } from "./addresses.ts";
 import { directoryFor, watchAnnouncements } from "./directory.ts";
 import { createEgress } from "./egress.ts";
@@ -105,7 +103,6 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings) {
     ...deps,
     announced,
     allowed: settings.allowEgress,
-    localAddressOf: addresses.localAddressOf,
     hint: createEgressHint(deps.log, addressing),
     openInternet: openInternetOf(clock, settings),
   });
@@ -214,18 +211,19 @@ function createAddresses(
     const addresses = createHostAddresses(addressing.domain, addressing.port, { host, server });
     return addresses;
   }
-  const slots =
-    addressing.mode === "ports"
-      ? portSlots(addressing.range, host, meshHost ?? hostOfListening(host))
-      : prefixSlots(addressing.prefix, addressing.port);
-  return createSlotAddresses(slots, clock, (name) =>
-    createIngress({
-      sources,
-      metrics,
-      refusalOf: rules.refusalOf,
-      call: async (...all) => (await call(name, ...all)) ?? refuse("unreachable"),
-    }),
-  );
+  return createPortAddresses({
+    range: addressing.range,
+    host,
+    announcedHost: meshHost ?? hostOfListening(host),
+    clock,
+    createServer: (name) =>
+      createIngress({
+        sources,
+        metrics,
+        refusalOf: rules.refusalOf,
+        call: async (...all) => (await call(name, ...all)) ?? refuse("unreachable"),
+      }),
+  });
 }
 
 function hostOfListening(host: string): string {

@@ -11,7 +11,7 @@
 import dns from "node:dns/promises";
 import { appendFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
-import { isIP, Server, Socket } from "node:net";
+import { isIP, Socket } from "node:net";
 import os from "node:os";
 
 /** @typedef {Record<string, string[]>} AddressesByName */
@@ -52,21 +52,10 @@ Socket.prototype.connect = new Proxy(Socket.prototype.connect, {
     const [options] = parameters.flat();
     if (options.host) {
       appendFileSync(log, `connect ${options.host} ${options.port}\n`);
-      const here = { host: "127.0.0.1", port, localAddress: undefined };
+      const here = { host: "127.0.0.1", port };
       if (!loopback.test(options.host)) Object.assign(options, here);
     }
     return Reflect.apply(connect, socket, parameters);
-  },
-});
-
-// With a public range in --mesh-cidr, the server listens on addresses that this machine does not have.
-Server.prototype.listen = new Proxy(Server.prototype.listen, {
-  apply(listen, server, parameters) {
-    const [options, host] = parameters;
-    if (options?.host && !loopback.test(options.host))
-      parameters[0] = { ...options, host: "127.0.0.1" };
-    if (typeof host === "string" && !loopback.test(host)) parameters[1] = "127.0.0.1";
-    return Reflect.apply(listen, server, parameters);
   },
 });
 

@@ -96,7 +96,7 @@ async function withDefaults(options: readonly string[], { without = [] }: StartS
   if (lacks("--souls")) defaults.push("--souls", "off");
   if (lacks("--residents")) defaults.push("--residents", "0");
   if (lacks("--plaza-tcp", "--plaza")) defaults.push("--plaza-tcp", "0");
-  if (lacks("--mesh-ports", "--mesh-domain", "--mesh-cidr")) {
+  if (lacks("--mesh-ports", "--mesh-domain")) {
     const { first, last } = await freeRange();
     defaults.push("--mesh-ports", `${first}-${last}`);
   }
