@@ -13,6 +13,7 @@ import { withKnownId } from "./events/sync-event.ts";
 import type { MemoryProfile } from "./identity/host.ts";
 import type { Identity } from "./identity/identity.ts";
 import { createVault } from "./identity/seal.ts";
+import { exportableEvents } from "./ledger/queries.ts";
 import type { CreateEndpoint } from "./mesh/endpoints/endpoint.ts";
 import { createNaraRequests, type WebApiFactory } from "./nara-requests.ts";
 import type { Neighbour } from "./neighbours/neighbour.ts";
@@ -176,7 +177,7 @@ export function createNara(options: NaraDeps): Nara {
     watch: feed.watch,
     flushView: feed.flush,
     memories: () =>
-      runtime.ledger.events().map((event) => withKnownId(event, runtime.keyring.idOf)),
+      exportableEvents(runtime.ledger).map((event) => withKnownId(event, runtime.keyring.idOf)),
     remember: (events) => runtime.intake.take(events, { path: "import", from: identity.name }),
   };
   return joinTables([asMethods(runtime.commands)], nara) as Nara;

@@ -130,12 +130,16 @@ test("neither copies of a hey_there with other ids nor invented naras push out t
   expect(keyring.ownersOfId("invented id 0")).toEqual([]);
 });
 
-test("one vote in another nara's name makes the whole checkpoint invalid", async () => {
+test("one vote in another nara's name is removed, and a malformed one makes the checkpoint invalid", async () => {
   const forged = {
     ...honestCheckpoint,
     signatures: [bob, carol, mallory].map((by) => by.signVote(honestCheckpoint)),
   };
-  await expectRefusedOnAllPaths(eventOf(forged), "invalid_signature");
+  const nara = createAttackedNara();
+  await nara.take([eventOf(forged)]);
+  expect(nara.ledger.events().map(({ payload }) => payload)).toEqual([
+    checkpointOf(bob, [bob, carol], { round: 1n }),
+  ]);
   const garbage = {
     ...honestCheckpoint,
     signatures: [...(honestCheckpoint.signatures ?? []).slice(0, 2), "????"],

@@ -7,6 +7,7 @@ import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { formatAttestation } from "../../src/nara/events/checkpoint.ts";
 import { encodeSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import { unknownLife } from "../../src/nara/life/fold.ts";
+import type { Runtime } from "../../src/nara/runtime/runtime.ts";
 import { chainOf } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
 import {
   type Attestation,
@@ -21,6 +22,7 @@ import { createVoter } from "../vectors/checkpoint-voter.ts";
 import { alice, nowNs, nowS, type SigningNara, secondsNs } from "./attacked-nara.ts";
 
 export interface VotingNara {
+  readonly runtime: Runtime;
   receive(kind: "propose" | "vote", said: Proposal | CheckpointVote): Promise<void>;
   receiveFinal(event: SyncEvent): Promise<void>;
   /** Takes an event from a sync answer of bob. */
@@ -69,6 +71,7 @@ export async function createVotingNara(
   await clock.pass({ seconds: earlierS });
   newcomers.forEach(learnKeyOf);
   return {
+    runtime,
     receive: (kind, said) => voter.receive(`nara/checkpoint/${kind}`, encode(said)),
     receiveFinal: (event) => voter.receive("nara/checkpoint/final", encodeSyncEvent(event)),
     async takeFromSync(event) {

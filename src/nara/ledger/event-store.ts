@@ -67,7 +67,7 @@ export function createEventStore(naras: KnownNaras) {
    */
   const mayShareAt = (slot: number): boolean => {
     const { kind, emitter } = eventAt(slot);
-    return kind !== "observation" || (!vouchers.has(slot) && isTrustedTier(tierOf(emitter)));
+    return !vouchers.has(slot) && (kind !== "observation" || isTrustedTier(tierOf(emitter)));
   };
 
   const setVouchers = (slot: number, names: readonly string[]): void => {

@@ -22,6 +22,7 @@ export const alreadyChecked = (event: SyncEvent): CheckedEvent => event as Check
  * |---|---|
  * | proven | the author signed it, or enough known voters signed the checkpoint |
  * | vouched | hearsay: an unsigned observation in a list that a peer signed. A full ledger forgets it first, unless a trusted nara vouches for it. Then it is as important as a tease |
+ * | vouched, without vouchers | hearsay: a checkpoint with too few trusted voters, which Go naras accept |
  *
  * (docs/reference/differences.md, Trust)
  */

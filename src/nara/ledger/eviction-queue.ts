@@ -18,7 +18,8 @@
  * trusted, to the newcomer that it names. So a flood of events displaces only itself. The last event
  * that is forgotten of a newcomer is its latest hey_there or chau. It contains the key, and shows
  * whether the newcomer has left. All reports of Go naras are hearsay. If a trusted nara vouches
- * for one, it is treated like a signed event, but is never more important than a tease.
+ * for one, it is treated like a signed event, but is never more important than a tease. The same holds for an
+ * unproven checkpoint, because there is at most one about each nara.
  *
  * The reference stops at the first event of the highest importance. Here such events are skipped,
  * and the oldest of them is forgotten when there are no others. Events about unknown naras are
@@ -100,10 +101,11 @@ export function createEvictionQueue(deps: EvictionDeps) {
     /** The newcomer to which the event belongs. The author is the first one that the event names. */
     const newcomer = names.find(isNewcomer) ?? "";
     let ownGroup: number = others;
-    // Trusted naras have signed a checkpoint, so its subject is not invented.
-    if (event.kind !== "checkpoint" && !names.every(isKnown)) {
+    const isCheckpoint = event.kind === "checkpoint";
+    // Trusted naras have signed a proven checkpoint, so its subject is not invented.
+    if ((isHearsay || !isCheckpoint) && !names.every(isKnown)) {
       ownGroup = isHearsay ? hearsayAboutUnknown : aboutUnknown;
-    } else if (isHearsay && !isTrusted(event, trust, tierOf)) {
+    } else if (isHearsay && !isCheckpoint && !isTrusted(event, trust, tierOf)) {
       ownGroup = untrustedHearsay;
     } else if (newcomer !== "") {
       ownGroup = tierOf(newcomer) === "stayed" ? aboutNewcomersThatStayed : aboutNewcomers;

@@ -52,8 +52,8 @@ export type AddOptions =
   | { readonly proof?: "proven" }
   | {
       readonly proof: "vouched";
-      /** Name of the peer that sent it. */
-      readonly voucher: string;
+      /** Name of the peer that sent it. An unproven checkpoint has none. */
+      readonly voucher?: string;
     };
 
 export interface AddedEvent extends EventTrust {
@@ -71,7 +71,7 @@ export interface AddedEvent extends EventTrust {
  * | ping_retention | there was a newer ping to the same target |
  * | compaction | there were too many observations by the same observer about the same subject |
  * | removed | its nara was removed, or the name of its reporter got a key again |
- * | replaced | a more trusted or better proven copy with the same id arrived |
+ * | replaced | a more trusted or better proven copy with the same id arrived, or a checkpoint that supersedes an unproven one |
  */
 export type ForgetReason = "capacity" | "ping_retention" | "compaction" | "removed" | "replaced";
 
@@ -229,13 +229,22 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
 
   const isCheckpointOfStranger = ({ kind, payload }: SyncEvent): boolean =>
     kind === "checkpoint" && !isTrustedNara(payload.subject);
-  const trackCheckpointAndPickEvicted = createCheckpointLimit(
-    (checkpoint) => isCheckpointOfStranger(checkpoint) && store.find(checkpoint.id) !== noSlot,
-  );
+  const checkpointLimitFor = (proof: EventTrust["proof"]) =>
+    createCheckpointLimit(
+      (checkpoint) =>
+        isCheckpointOfStranger(checkpoint) &&
+        readById(checkpoint.id, store.trustAt)?.proof === proof,
+    );
+  /** Separate limits, so that hearsay never displaces a proven checkpoint. */
+  const checkpointLimits = {
+    proven: checkpointLimitFor("proven"),
+    vouched: checkpointLimitFor("vouched"),
+  };
 
   const countAndPickSurplus = createNameLimit(store, naras);
 
   const add = (event: CheckedEvent, options = noOptions): AddOutcome => {
+    if (event.kind === "checkpoint") forgetAndNotify(supersededHearsay(store, event), "replaced");
     const slot = store.find(event.id);
     const trust = trustFor(options);
     const isUntrusted = !isTrusted(event, trust, tierOf);
@@ -245,7 +254,7 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     if (isUntrusted) forgetAndNotify(countAndPickSurplus(event, capacity), "capacity");
     const place = store.rivalCount(event) < fewestRivals ? admitted : admit(event, trust);
     if (place === "outdated") return refuse("outdated");
-    const oldCheckpoint = isCheckpointOfStranger(event) && trackCheckpointAndPickEvicted(event);
+    const oldCheckpoint = isCheckpointOfStranger(event) && checkpointLimits[trust.proof](event);
     let forgotten: ForgottenEvent | undefined;
     if (oldCheckpoint) {
       forgotten = forget(store.find(oldCheckpoint.id), "capacity");
@@ -397,7 +406,9 @@ type EventPredicate = (event: SyncEvent) => boolean;
 const noOptions: AddOptions = {};
 
 const trustFor = (options: AddOptions): EventTrust =>
-  options.proof === "vouched" ? { proof: "vouched", vouchers: [options.voucher] } : provenTrust;
+  options.proof === "vouched"
+    ? { proof: "vouched", vouchers: options.voucher === undefined ? [] : [options.voucher] }
+    : provenTrust;
 
 const proofRank = { hearsay: 0, unsigned: 1, signed: 2 };
 /** More than the highest rank of a proof. */
@@ -412,6 +423,14 @@ function proofRankOf(event: SyncEvent, { proof }: EventTrust): number {
 
 const hasCheckpoint = (store: EventStore, subject: string): boolean =>
   [...store.checkpointsOf(subject)].some((slot) => store.trustAt(slot).proof === "proven");
+
+/** Go naras read only the latest checkpoint about a nara, so one unproven checkpoint for each is enough. */
+const supersededHearsay = (store: EventStore, { payload }: SyncEventOf<"checkpoint">) =>
+  [...store.checkpointsOf(payload.subject)].filter(
+    (slot) =>
+      store.trustAt(slot).proof === "vouched" &&
+      (store.eventAt(slot) as SyncEventOf<"checkpoint">).payload.as_of_time <= payload.as_of_time,
+  );
 
 /**
  * The slots to forget while the ledger is above its capacity. Each slot must be removed before the

@@ -22,6 +22,12 @@ export function provenOnly(ledger: FactReader & Pick<Ledger, "trustOf">): FactRe
   };
 }
 
+/** The events for a dump: all except unproven checkpoints, which an import into a Go nara would not verify. */
+export const exportableEvents = (
+  ledger: Pick<Ledger, "events" | "mayShare">,
+): readonly SyncEvent[] =>
+  ledger.events().filter((event) => event.kind !== "checkpoint" || ledger.mayShare(event));
+
 export const latestCheckpointOf = (
   ledger: FactReader,
   name: string,

@@ -23,7 +23,7 @@ import type { KnownNaras } from "./eviction-queue.ts";
 /** With this number of large events, a ledger takes only trusted ones. They need about 1.3 MB. */
 export const maxLargeEvents = 500;
 
-/** They need up to 4 MB. */
+/** They need up to 4 MB. Proven and unproven ones are counted separately. */
 export const maxCheckpointsOfStrangers = 1000;
 
 /**
@@ -37,7 +37,10 @@ export function createCheckpointLimit(
   let kept: SyncEvent[] = [];
   return (added) => {
     if (kept.length >= maxCheckpointsOfStrangers) {
-      kept = oldestFirst(kept.filter(counts));
+      // A checkpoint that was forgotten and added again is listed twice.
+      kept = oldestFirst([
+        ...new Map(kept.filter(counts).map((event) => [event.id, event])).values(),
+      ]);
     }
     return kept.push(added) > maxCheckpointsOfStrangers ? kept.shift() : undefined;
   };
@@ -66,7 +69,7 @@ export function createNameLimit(
     const counts = new Map<string, number>();
     return [...store.about(name)]
       .map((slot) => ({ slot, event: store.eventAt(slot), trust: store.trustAt(slot) }))
-      .filter(({ event, trust }) => !isTrusted(event, trust, tierOf))
+      .filter(({ event, trust }) => event.kind !== "checkpoint" && !isTrusted(event, trust, tierOf))
       .sort((one, other) => compareTimes(other.event.tsNs, one.event.tsNs))
       .map(({ slot, event, trust }) => {
         const [reporter = ""] = reportersOf(event, trust);

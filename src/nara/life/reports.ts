@@ -83,11 +83,21 @@ export function reportsAbout(name: string, events: readonly SyncEvent[]): Report
   };
 }
 
-/** What a Go nara with the events of this ledger goes by. It believes all of them, whoever has made them. */
-export const reportsInLedger = (ledger: Pick<Ledger, "targeting">, name: string): Reports =>
+/**
+ * What a Go nara with the events of this ledger goes by. It believes all of them, whoever has made them.
+ *
+ * @param untilMs later checkpoints are ignored
+ */
+export const reportsInLedger = (
+  ledger: Pick<Ledger, "targeting">,
+  name: string,
+  untilMs = Infinity,
+): Reports =>
   reportsAbout(name, [
     ...ledger.targeting("observation", name),
-    ...ledger.targeting("checkpoint", name),
+    ...ledger
+      .targeting("checkpoint", name)
+      .filter(({ payload }) => Number(payload.as_of_time) * 1000 <= untilMs),
   ]);
 
 /** The times at which these reports stop a Go nara's count of an uptime. Unix ms, the oldest first. */

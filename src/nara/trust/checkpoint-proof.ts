@@ -1,7 +1,7 @@
 /**
- * Finds the votes that can prove a checkpoint: those of trusted naras. Two of them must be valid. The
- * signature of the subject is verified too. All other votes are ignored, because anybody can invent them. The
- * name of the subject must belong to its id (docs/explanation/trust-and-life.md; docs/reference/differences.md, Trust;
+ * Two valid votes of trusted naras prove a checkpoint. The signature of the subject is verified too. Other votes
+ * prove nothing, because anybody can invent them. But Go naras accept any two, so they make the checkpoint hearsay.
+ * The name of the subject must belong to its id (docs/explanation/trust-and-life.md; docs/reference/differences.md, Trust;
  * docs/reference/protocol/mesh-runtime-checkpoints.md §5, Weaknesses 1).
  */
 
@@ -21,14 +21,22 @@ export const minCheckpointVotes = 2;
  * (docs/reference/differences.md, Checkpoints). Unix seconds.
  */
 const cutoffS = 1_768_271_051n;
+/** Untrusted votes are verified only up to this total, which is the most that an honest proposer includes. */
+export const maxVerifiedVotes = 10;
 
-/** The signature of a trusted voter, or of the subject. */
+/** The signature of a voter whose key is known. */
 export interface VoteClaim extends SignatureClaim {
   readonly voterId: string;
   readonly voter: IdOwner;
-  /** This nara knows that the id belongs to the key. So a wrong signature is a forgery. */
+  /** The voter is trusted or the subject, and this nara knows that the id belongs to the key. */
   readonly isCertain: boolean;
   readonly isTrusted: boolean;
+}
+
+export interface CheckpointVotes {
+  readonly claims: readonly VoteClaim[];
+  /** Why the checkpoint is refused if the claims do not prove it. */
+  readonly refusal: Refusal;
 }
 
 export interface CheckpointProofDeps {
@@ -41,7 +49,7 @@ export interface CheckpointProofDeps {
 export function votesToVerify(
   checkpoint: CheckpointPayload,
   deps: CheckpointProofDeps,
-): Outcome<readonly VoteClaim[], Refusal> {
+): Outcome<CheckpointVotes, Refusal> {
   const { keyring, tierOf, keyBytes } = deps;
   const isTrusted = (name = ""): boolean => isTrustedTier(tierOf(name));
   if (checkpoint.as_of_time < cutoffS) return refuse({ reason: "stale" });
@@ -52,6 +60,7 @@ export function votesToVerify(
 
   const certainKeys = new Set<string>();
   const claims: VoteClaim[] = [];
+  const untrusted: VoteClaim[] = [];
   let missingId: string | undefined;
   for (const [index, voterId] of voterIds.entries()) {
     const owners = keyring.ownersOfId(voterId);
@@ -64,11 +73,10 @@ export function votesToVerify(
     if (isCertain) certainKeys.add(knownKey);
     const signature = decodeBase64(checkpoint.signatures?.[index] ?? "");
     const message = utf8(attestationText(checkpoint, voterId));
-    const possible = owners.filter(({ name }) => isSubject || isTrusted(name));
-    for (const voter of isCertain ? possible.slice(0, 1) : possible) {
+    for (const voter of isCertain ? owners.slice(0, 1) : owners) {
       const publicKey = keyBytes(voter.publicKey);
       if (publicKey !== undefined && signature?.length === 64) {
-        claims.push({
+        (isSubject || isTrusted(voter.name) ? claims : untrusted).push({
           publicKey,
           signature,
           message,
@@ -80,12 +88,11 @@ export function votesToVerify(
       } else if (isCertain) return refuse({ reason: "invalid_signature" });
     }
   }
-  if (countVoters(claims) >= minCheckpointVotes) return accept(claims);
-  return refuse(
-    missingId === undefined
-      ? { reason: "untrusted_voters" }
-      : { reason: "unknown_voter", missingId },
-  );
+  const refusal: Refusal = provesCheckpoint(claims)
+    ? { reason: "invalid_signature" }
+    : { reason: missingId === undefined ? "untrusted_voters" : "unknown_voter", missingId };
+  claims.push(...untrusted.slice(0, Math.max(0, maxVerifiedVotes - claims.length)));
+  return hasEnoughVoters(claims) ? accept({ claims, refusal }) : refuse(refusal);
 }
 
 /** Whether the gate has verified the vote with this id in a checkpoint that it has accepted. */
@@ -95,16 +102,30 @@ export const isVerifiedVoter = (
   { keyring, tierOf }: { readonly keyring: Pick<Keyring, "nameOfId">; readonly tierOf: TierOf },
 ): boolean => voterId === subject_id || isTrustedTier(tierOf(keyring.nameOfId(voterId) ?? ""));
 
-/** @param valid the claims whose signatures are valid */
-export const provesCheckpoint = (
-  claims: readonly VoteClaim[],
-  valid: readonly VoteClaim[],
-): boolean =>
-  claims.every((claim) => !claim.isCertain || valid.includes(claim)) &&
-  countVoters(valid) >= minCheckpointVotes;
+/** Whether Go naras accept a checkpoint in which these votes are valid. */
+export const hasEnoughVoters = (votes: readonly VoteClaim[]): boolean =>
+  new Set(votes.map(({ voter }) => voter.publicKey)).size >= minCheckpointVotes;
 
-const countVoters = (claims: readonly VoteClaim[]): number =>
-  new Set(claims.filter(({ isTrusted }) => isTrusted).map(({ voter }) => voter.publicKey)).size;
+export const provesCheckpoint = (votes: readonly VoteClaim[]): boolean =>
+  hasEnoughVoters(votes.filter(({ isTrusted }) => isTrusted));
+
+/**
+ * A Go proposer includes every approving vote, even one that names another previous checkpoint and is therefore
+ * invalid. Such votes are removed, because readers take those of the subject and of trusted naras as verified.
+ */
+export function withoutInvalidVotes(
+  checkpoint: CheckpointPayload,
+  invalid: readonly VoteClaim[],
+): CheckpointPayload {
+  const { voter_ids, signatures } = checkpoint;
+  const isValid = (_: string, index: number): boolean =>
+    !invalid.some(({ isCertain, voterId }) => isCertain && voterId === voter_ids?.[index]);
+  return {
+    ...checkpoint,
+    voter_ids: voter_ids?.filter(isValid) ?? null,
+    signatures: signatures?.filter(isValid) ?? null,
+  };
+}
 
 /** Voters sign only the id of the subject, so the name must be compared with the keyring. */
 function whySubjectNotKnown(

@@ -24,9 +24,12 @@ import {
 import { alreadyChecked, type CheckedEvent } from "../ledger/event-trust.ts";
 import {
   type CheckpointProofDeps,
+  type CheckpointVotes,
+  hasEnoughVoters,
   provesCheckpoint,
   type VoteClaim,
   votesToVerify,
+  withoutInvalidVotes,
 } from "./checkpoint-proof.ts";
 import type { Keyring } from "./keyring.ts";
 
@@ -43,7 +46,7 @@ export type IntakeSource =
  * |---|---|
  * | proven | the author signed it, or enough known voters did |
  * | vouched | nobody signed it, but the nara `voucher` signed the list that contains it |
- * | reason | it is refused for this reason |
+ * | reason | it is refused for this reason. If Go naras accept such a checkpoint, it is also returned as `hearsay` |
  */
 export type Judgement =
   | {
@@ -53,11 +56,11 @@ export type Judgement =
       readonly signedWith: string;
       /** The id in a hey_there or chau, which no signature covers; "" for none. */
       readonly claimedId: string;
-      /** The valid votes of a checkpoint. */
+      /** The valid votes of the subject and of trusted naras in a checkpoint. */
       readonly votes?: readonly VoteClaim[];
     }
   | { readonly proof: "vouched"; readonly event: CheckedEvent; readonly voucher: string }
-  | Refusal;
+  | (Refusal & { readonly hearsay?: CheckedEvent });
 
 export interface EventGateDeps {
   readonly clock: Pick<Clock, "nowNs">;
@@ -120,7 +123,7 @@ export function createEventGate(deps: EventGateDeps) {
     // The signature of the nara that sent a checkpoint proves nothing.
     return {
       event: { ...kept, emitter: "", sig: "" },
-      claims: votes.value,
+      claims: votes.value.claims,
       votes: votes.value,
     };
   };
@@ -180,11 +183,8 @@ export function createEventGate(deps: EventGateDeps) {
       return { proof: "vouched", event, voucher: prepared.voucher };
     }
     const { signedWith = "", claimedId = "", votes } = prepared;
-    if (votes !== undefined) {
-      const valid = votes.filter((_, index) => verdicts[index] === true);
-      if (!provesCheckpoint(votes, valid)) return { reason: "invalid_signature" };
-      return { proof: "proven", event, signedWith, claimedId, votes: valid };
-    }
+    if (votes !== undefined && event.kind === "checkpoint")
+      return judgeCheckpoint(event, votes, verdicts);
     if (verdicts[0] !== true) return { reason: "invalid_signature" };
     if (isTimeCheckedLast(event, source)) {
       const aheadNs = nowNs - event.tsNs;
@@ -224,6 +224,23 @@ export function createEventGate(deps: EventGateDeps) {
   return { judge };
 }
 
+function judgeCheckpoint(
+  received: SyncEventOf<"checkpoint">,
+  { claims, refusal }: CheckpointVotes,
+  verdicts: readonly boolean[],
+): Judgement {
+  const valid = claims.filter((_, index) => verdicts[index] === true);
+  const invalid = claims.filter((_, index) => verdicts[index] !== true);
+  const payload = withoutInvalidVotes(received.payload, invalid);
+  const event = alreadyChecked({ ...received, payload });
+  if (!hasEnoughVoters(valid)) return refusal;
+  if (!provesCheckpoint(valid)) return { ...refusal, hearsay: event };
+  const votes = valid.filter(
+    ({ isTrusted, voterId }) => isTrusted || voterId === payload.subject_id,
+  );
+  return { proof: "proven", event, signedWith: "", claimedId: "", votes };
+}
+
 /** The place in the buffer for the digest and the signature of one event. */
 interface BufferSlice {
   readonly bytes: Uint8Array;
@@ -255,7 +272,7 @@ type PreparedEvent =
       readonly event: SyncEvent;
       /** The signature of the author, or the votes of a checkpoint. */
       readonly claims?: readonly SignatureClaim[];
-      readonly votes?: readonly VoteClaim[];
+      readonly votes?: CheckpointVotes;
       /** Key of the author in base64, with which they are verified. */
       readonly signedWith?: string;
       readonly claimedId?: string;

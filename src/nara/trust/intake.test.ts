@@ -46,6 +46,7 @@ function createTestIntake(eventMs: number, judgement: "taken" | DropReason = "ta
     personality: { agreeableness: 50, sociability: 50, chill: 50 },
     countDrop: () => {},
     clock: {
+      nowNs: () => 0n,
       yieldToEventLoop: createYieldToEventLoop({
         monotonicMs: () => nowMs,
         nextTurn: (task) =>

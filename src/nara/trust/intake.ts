@@ -21,6 +21,7 @@ import {
 } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
 import type { AddOptions, AddRefusal, Ledger } from "../ledger/ledger.ts";
+import { latestCheckpointOf, provenOnly } from "../ledger/queries.ts";
 import type { Lives } from "../life/lives.ts";
 import type { EventGate, IntakeSource, Judgement } from "./gate.ts";
 import type { Keyring } from "./keyring.ts";
@@ -39,7 +40,7 @@ export interface IntakeDeps {
   readonly ignoredTeases?: IgnoredTeases;
   readonly tierOf: TierOf;
   /** Lets other tasks run while a long list is processed. Without it they have to wait. */
-  readonly clock?: Pick<Clock, "yieldToEventLoop">;
+  readonly clock?: Pick<Clock, "nowNs" | "yieldToEventLoop">;
   /** Gets each event that its author has signed, also if the ledger has no room for it. */
   readonly lives?: Pick<Lives, "takeEvent">;
   /** Called for each refused event. */
@@ -87,6 +88,7 @@ export function createIntake(deps: IntakeDeps) {
     sharing = noSharing,
   } = deps;
   const limiter = createSubjectLimiter(observationLimits);
+  const checkpointLimiter = createSubjectLimiter(observationLimits);
   const secondHand = new BoundedMap<string, true>(maxSecondHand);
   const arrivals = new BoundedMap<string, IntakeSource>(maxArrivals);
   const rules = new Map<string, (event: never, source: IntakeSource) => DropReason | undefined>();
@@ -155,12 +157,12 @@ export function createIntake(deps: IntakeDeps) {
   };
 
   /**
-   * Whether the ledger has the same checkpoint with another event time. Voters do not sign that
+   * Whether the ledger has the same checkpoint, proven, with another event time. Voters do not sign that
    * time, so anybody could make a copy with another id.
    */
   const repeatsCheckpoint = ({ event }: { readonly event: SyncEvent }): boolean =>
     event.kind === "checkpoint" &&
-    ledger
+    provenOnly(ledger)
       .targeting("checkpoint", event.payload.subject)
       .some(
         ({ id, payload }) =>
@@ -169,13 +171,30 @@ export function createIntake(deps: IntakeDeps) {
           payload.as_of_time === event.payload.as_of_time,
       );
 
+  /**
+   * Stores a refused checkpoint that Go naras accept, so that their view can be predicted (life/reports.ts). It
+   * still counts as refused: no service is notified, and it is verified again when more voters are known.
+   */
+  const storeHearsay = ({ hearsay }: RefusedEvent, source: IntakeSource): void => {
+    if (hearsay?.kind !== "checkpoint" || isAboutErased(hearsay)) return;
+    const { subject, as_of_time } = hearsay.payload;
+    if (as_of_time <= (latestCheckpointOf(ledger, subject)?.payload.as_of_time ?? 0n)) return;
+    // Each one makes this nara sign a report.
+    const nowS = secondsOf(clock?.nowNs() ?? hearsay.tsNs);
+    if (isLive(source) && !checkpointLimiter.allow(subject, nowS)) return;
+    ledger.add(sharing.keptCopyOf(hearsay), { proof: "vouched" });
+  };
+
   /** @param senderKey the key that has verified the list of the event; undefined if there is no list */
   const addToLedger = (
     judged: Judgement,
     source: IntakeSource,
     senderKey?: string,
   ): DropReason | undefined => {
-    if ("reason" in judged) return judged.reason;
+    if ("reason" in judged) {
+      storeHearsay(judged, source);
+      return judged.reason;
+    }
     // The nara may have been erased while the signature was verified.
     if (isAboutErased(judged.event)) return "unknown_subject";
     // The ledger stores only the name of a voucher, which may have got another key by now.
@@ -242,7 +261,10 @@ export function createIntake(deps: IntakeDeps) {
       const pending = lacksKey ? undefined : gate.judge([event], source);
       return async (): Promise<Refusal | undefined> => {
         const [judged = { reason: "invalid" }] = await (pending ?? gate.judge([event], source));
-        if ("reason" in judged) return judged;
+        if ("reason" in judged) {
+          storeHearsay(judged, source);
+          return judged;
+        }
         const reason = whyNotWanted(event) ?? whyRefused() ?? addToLedger(judged, source);
         return reason === undefined ? undefined : { reason };
       };
@@ -316,6 +338,7 @@ export function createIntake(deps: IntakeDeps) {
 const proven: AddOptions = { proof: "proven" };
 
 type BelievedEvent = Exclude<Judgement, Refusal>;
+type RefusedEvent = Extract<Judgement, Refusal>;
 type ProvenEvent = Extract<Judgement, { proof: "proven" }>;
 
 const reporterOf = (judged: BelievedEvent): string =>

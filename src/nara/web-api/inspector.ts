@@ -15,7 +15,7 @@ import {
   targetOf,
   withKnownId,
 } from "../events/sync-event.ts";
-import { latestCheckpointOf } from "../ledger/queries.ts";
+import { latestCheckpointOf, provenOnly } from "../ledger/queries.ts";
 import { reportedPresence, type UptimePeriod, uptimePeriods } from "../life/reports.ts";
 import { jsonText, queryValue, textAnswer } from "../mesh/wire/http.ts";
 import { isVerifiedVoter } from "../trust/checkpoint-proof.ts";
@@ -52,7 +52,7 @@ export function inspectorRoutes(deps: WebApiDeps): readonly WebRoute[] {
     }),
     route("checkpoints", () => {
       const latest = new Map<string, SyncEventOf<"checkpoint">>();
-      for (const event of ledger.ofKind("checkpoint").toReversed()) {
+      for (const event of provenOnly(ledger).ofKind("checkpoint").toReversed()) {
         if (!latest.has(event.payload.subject)) latest.set(event.payload.subject, event);
       }
       const checkpoints = [...latest.values()].map((event) => summaryOf(event, deps));
@@ -60,7 +60,7 @@ export function inspectorRoutes(deps: WebApiDeps): readonly WebRoute[] {
     }),
     route("checkpoint/", ({ rest }) => {
       if (rest === "") return textAnswer(400, "subject required");
-      const event = latestCheckpointOf(ledger, rest);
+      const event = latestCheckpointOf(provenOnly(ledger), rest);
       if (event === undefined) return textAnswer(404, "checkpoint not found");
       return inspectorResponse(checkpointDetail(event, deps));
     }),

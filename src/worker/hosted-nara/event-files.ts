@@ -1,10 +1,12 @@
 /** The service that exports the nara's events to a file, and imports them from one. */
+
 import * as v from "valibot";
 import { maxDumpBytes } from "../../nara/base/limits.ts";
 import { accept, errorMessage, refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { withDetail } from "../../nara/base/texts.ts";
 import { mentionsOf, type SyncEvent, withKnownId } from "../../nara/events/sync-event.ts";
+import { exportableEvents } from "../../nara/ledger/queries.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 import { dumpLines, restoreMemories } from "../../nara/sync/dump.ts";
@@ -31,7 +33,7 @@ export const eventFilesService = (clock: Pick<Clock, "yieldToEventLoop">, isGues
       let isStopped = false;
 
       const exportEvents = async () => {
-        const all = ledger.events().map((event) => withKnownId(event, keyring.idOf));
+        const all = exportableEvents(ledger).map((event) => withKnownId(event, keyring.idOf));
         const events = isGuest ? eventsAboutItself(me.name, all) : all;
         const chunks: string[] = [];
         for (let from = 0; from < events.length; from += eventsPerChunk) {

@@ -114,11 +114,7 @@ export const checkpointsService = builtInService({
         nara.drops.count(reason);
         return;
       }
-      const myVote = voteOn(proposed, {
-        me,
-        figures,
-        latestId: latestOf(proposed.subject)?.id ?? "",
-      });
+      const myVote = voteOn(proposed, { me, figures });
       if (!myVote.approved && shouldAbstainFromDissent(proposed, figures)) return;
       nara.after(Math.floor(nara.random.fraction() * voteJitterMs), () => {
         const isLate = clock.nowNs() / nsPerS - proposed.as_of_time > voteWindowS;

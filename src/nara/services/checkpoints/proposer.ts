@@ -20,6 +20,7 @@ import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Texts } from "../../base/texts.ts";
 import { type CheckpointPayload, checkpoint } from "../../events/checkpoint.ts";
 import { newSyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
+import { latestCheckpointOf } from "../../ledger/queries.ts";
 import type { Neighbour } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { type BallotOutcome, type BallotView, ballotView } from "./checkpoints-view.ts";
@@ -33,10 +34,18 @@ import {
   vote,
   voteWindowS,
 } from "./messages.ts";
-import { createRound, findAgreement, type Round, trimmedMeans, votesNeeded } from "./voting.ts";
+import {
+  createRound,
+  findAgreement,
+  previousIdOfVoters,
+  type Round,
+  trimmedMeans,
+  votesNeeded,
+} from "./voting.ts";
 
 interface ProposerDeps {
   figuresOf(name: string): Figures | undefined;
+  /** The latest proven one. */
   latestCheckpointOf(name: string): SyncEventOf<"checkpoint"> | undefined;
   isTrusted(name: string): boolean;
   onlineNeighbours(): readonly Neighbour[];
@@ -105,11 +114,17 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
       return refuse(texts.tooFewOnline(neighboursNeeded, onlineCount));
     const figures = figuresOf(me.name);
     if (figures === undefined) return refuse(texts.notReportedYet);
-    return propose("first vote", figures) ? accept(undefined) : refuse(texts.notSent);
+    // Go voters sign the latest checkpoint that they have accepted, which may be hearsay here.
+    const previousId = latestCheckpointOf(nara.ledger, me.name)?.id ?? "";
+    return propose("first vote", figures, previousId) ? accept(undefined) : refuse(texts.notSent);
   };
 
   /** @returns whether the proposal was sent */
-  const propose = (is: "first vote" | "second vote", figures: Figures): boolean => {
+  const propose = (
+    is: "first vote" | "second vote",
+    figures: Figures,
+    previousId: string,
+  ): boolean => {
     const payload: Proposal = {
       version: attestationVersion,
       subject: me.name,
@@ -117,7 +132,7 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
       attester: me.name,
       attester_id: me.id,
       observation: toObservation(figures),
-      last_seen_checkpoint_id: latest()?.id ?? "",
+      last_seen_checkpoint_id: previousId,
       as_of_time: BigInt(Math.max(nowS(), Number(state.round?.proposal.as_of_time ?? 0n) + 1)),
       signature: "",
       round: is === "first vote" ? 1n : 2n,
@@ -169,7 +184,9 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
       fail(round, (texts) => texts.noVotes);
     } else if (state.is === "second vote") {
       fail(round, (texts) => texts[disagreement](votes.length, votesNeeded));
-    } else if (!propose("second vote", trimmedMeans(trusted))) {
+    } else if (
+      !propose("second vote", trimmedMeans(trusted), previousIdOfVoters(round.proposal, trusted))
+    ) {
       fail(round, (texts) => texts.voteCutOff);
     }
   };

@@ -9,7 +9,7 @@ import {
 import { findAgreement, trimmedMean, trimmedMeans, voteOn } from "./voting.ts";
 
 const known: Figures = { restarts: 10n, totalUptimeS: 1000n, startTimeS: 5000n };
-const bob = { me: { name: "bob", id: "bob-id" }, figures: known, latestId: "bob's copy" };
+const bob = { me: { name: "bob", id: "bob-id" }, figures: known };
 
 const proposalOf = (changes: Partial<Figures>, round = 1n): Proposal => ({
   ...{ subject: "alice", subject_id: "alice-id", attester: "alice", attester_id: "alice-id" },
@@ -31,8 +31,8 @@ test("a voter signs its own figures if one of the proposed ones is too far from 
   }
 });
 
-test("a voter names its own latest checkpoint in the first round, and the proposer's in the second", () => {
-  expect(voteOn(proposalOf({}, 1n), bob).last_seen_checkpoint_id).toBe("bob's copy");
+test("a voter signs the previous checkpoint that the proposer names", () => {
+  expect(voteOn(proposalOf({}, 1n), bob).last_seen_checkpoint_id).toBe("alice's copy");
   expect(voteOn(proposalOf({}, 2n), bob).last_seen_checkpoint_id).toBe("alice's copy");
 });
 

@@ -21,15 +21,10 @@ import {
 export interface VoterKnowledge {
   readonly me: { readonly name: string; readonly id: string };
   readonly figures: Figures;
-  /** The id of the proposer's latest checkpoint; "" for none. */
-  readonly latestId: string;
 }
 
 /** The vote, without its signature. It has the proposed figures if they are close to the known ones, else the known ones. */
-export function voteOn(
-  proposal: Proposal,
-  { me, figures, latestId }: VoterKnowledge,
-): CheckpointVote {
+export function voteOn(proposal: Proposal, { me, figures }: VoterKnowledge): CheckpointVote {
   const proposed = toFigures(proposal);
   const approved = figureNames.every((name) =>
     isNear(proposed[name], figures[name], voterTolerance[name]),
@@ -41,8 +36,8 @@ export function voteOn(
     observation: toObservation(approved ? proposed : figures),
     attester: me.name,
     attester_id: me.id,
-    // Copies of one checkpoint can have different ids. So in the second round all voters sign the proposer's.
-    last_seen_checkpoint_id: proposal.round === 2n ? proposal.last_seen_checkpoint_id : latestId,
+    // A Go proposer puts all approving votes under its own id, where a vote that names another one is invalid.
+    last_seen_checkpoint_id: proposal.last_seen_checkpoint_id,
     as_of_time: proposal.as_of_time,
     signature: "",
     proposal_ts: proposal.as_of_time,
@@ -71,7 +66,10 @@ export function findAgreement(
   votes: readonly Attestation[],
   uptimeOf: (name: string) => bigint,
 ): CheckpointPayload | undefined {
-  const agreed = largestGroup(votes.filter(({ observation }) => observation.start_time > 0n));
+  const agreed = largestGroup(
+    votes.filter(({ observation }) => observation.start_time > 0n),
+    signedFactsOf,
+  );
   const [first] = agreed;
   if (first === undefined || agreed.length < votesNeeded) return undefined;
   const byUptime = agreed
@@ -110,6 +108,17 @@ export function trimmedMeans(votes: readonly Attestation[]): Figures {
   };
 }
 
+/**
+ * The previous checkpoint to name in a second round. Our naras sign the proposed id, but Go naras sign the latest
+ * one that they know. So the most frequent other id is the one that most voters can agree on.
+ */
+export function previousIdOfVoters(proposal: Proposal, votes: readonly Attestation[]): string {
+  const others = votes.filter((vote) => previousIdOf(vote) !== previousIdOf(proposal));
+  return previousIdOf(largestGroup(others, previousIdOf)[0] ?? proposal);
+}
+
+const previousIdOf = ({ last_seen_checkpoint_id }: Attestation): string => last_seen_checkpoint_id;
+
 function meanOf(figuresOfVotes: readonly Figures[], field: keyof Figures): bigint {
   const values = figuresOfVotes.map((figures) => figures[field]);
   const median =
@@ -138,14 +147,17 @@ export function trimmedMean(values: readonly bigint[]): bigint {
   return kept.reduce((sum, value) => sum + value) / BigInt(kept.length);
 }
 
-/** The largest group of votes with the same signed facts. If several are equal, the first one. */
-function largestGroup<Signed extends Attestation>(votes: readonly Signed[]): readonly Signed[] {
+/** The largest group of votes with the same key. If several are equal, the first one. */
+function largestGroup<Signed extends Attestation>(
+  votes: readonly Signed[],
+  keyOf: (vote: Attestation) => string,
+): readonly Signed[] {
   const groups = new Map<string, Signed[]>();
   for (const vote of votes) {
-    const tuple = signedFactsOf(vote);
-    const group = groups.get(tuple) ?? [];
+    const key = keyOf(vote);
+    const group = groups.get(key) ?? [];
     group.push(vote);
-    groups.set(tuple, group);
+    groups.set(key, group);
   }
   let largest: readonly Signed[] = [];
   for (const group of groups.values()) if (group.length > largest.length) largest = group;

@@ -47,10 +47,12 @@ export function createReporter(nara: ServiceContext) {
     const unknownTimes = lives.isGoNara(subject)
       ? listening.gaps().filter(({ toMs }) => toMs < Infinity)
       : [];
+    // Anybody can date an unproven checkpoint, so the report that follows it waits for later liveness evidence.
+    const goReports = reportsInLedger(ledger, subject, life.summary.lastSeenMs);
     // Go naras may not have received an untrusted report. Those that have believe it, so both views must be right.
     const missing =
       missingChange(life, reports, isGuide(), unknownTimes) ??
-      missingChange(life, reportsInLedger(ledger, subject), isGuide(), unknownTimes) ??
+      missingChange(life, goReports, isGuide(), unknownTimes) ??
       (isInformed ? (missingRestart(life, reports) ?? missingStart(life, reports)) : undefined);
     if (missing === undefined) return false;
     const { fields, atNs } = missing;

@@ -22,7 +22,10 @@ function candidate(name: string): Candidate {
 }
 
 /** Alice starts while these naras are online. */
-function startAmong(...names: readonly string[]) {
+const startAmong = (...names: readonly string[]) => start(names, true);
+
+function start(names: readonly string[], mayHaveNote: boolean) {
+  const asked: string[] = [];
   const online = new Set(names);
   const sent: { readonly to: string; readonly sealed: Sealed }[] = [];
   /** What naras send back when they are asked. */
@@ -30,6 +33,7 @@ function startAmong(...names: readonly string[]) {
   const unreachable = new Set<string>();
   const confidantClient: ConfidantClient = {
     requestFrom: async ({ name }) => {
+      asked.push(name);
       if (unreachable.has(name)) return refuse("no answer");
       const copy = copies.get(name);
       return copy ? accept(copy) : { ...refuse("no note"), isDeclined: true };
@@ -52,7 +56,7 @@ function startAmong(...names: readonly string[]) {
       }),
       own: createOwnNote({
         nara,
-        mayHaveNote: true,
+        mayHaveNote,
         confidantClient,
         candidates,
         askPlaza() {},
@@ -65,6 +69,7 @@ function startAmong(...names: readonly string[]) {
   own.connectionChanged();
   return {
     copyOf: runtime.apiOf(owner).copyOf,
+    asked,
     ...{ own, clock, online, sent, copies, unreachable },
     confidants: () =>
       keepers(own.situation())
@@ -96,6 +101,23 @@ test("a confidant keeps its place if its copy arrives before its howdy", async (
   await meet([...freeKeys, ...silentKeys]);
   await clock.advance(60_000);
   expect([confidants(), sent]).toEqual([freeKeys, []]);
+});
+
+test("a new nara asks only those Go naras for its note that it has sent it to", async () => {
+  const { own, clock, asked, confidants } = start([...friends, "full"], false);
+  void own.write("milk");
+  await clock.advance(60_000);
+  expect([confidants(), asked]).toEqual([friends, []]);
+  own.connectionChanged();
+  await clock.advance(60_000);
+  expect(asked.toSorted()).toEqual(friends);
+});
+
+test("a new nara asks Go naras first once another device has written a note", async () => {
+  const { own, clock, asked, copyOf } = start(friends, false);
+  own.receiveCopy(copyOf("from the phone", 1), "bob");
+  await clock.advance(60_000);
+  expect(asked.toSorted()).toEqual(friends);
 });
 
 test("a nara that does not say what it has never gets the note", async () => {

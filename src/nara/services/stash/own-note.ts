@@ -5,7 +5,6 @@
  *
  * Invariant: the newest copy wins. Every copy passes `withCopy` (note.ts), wherever it comes from.
  */
-
 import { maxNoteBytes } from "../../base/limits.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
@@ -68,6 +67,8 @@ const nextTryMs = 1000;
 /** After a hey_there, both naras know each other's keys within this time. */
 const keysKnownMs = 4000;
 const firstConfidantTimeoutMs = 12_000;
+/** Bounded, because Sybil identities could fill the list of naras that were sent the note. */
+const maxRecipients = 1000;
 
 export function createOwnNote(deps: OwnNoteDeps) {
   const { nara, confidantClient } = deps;
@@ -81,6 +82,8 @@ export function createOwnNote(deps: OwnNoteDeps) {
   const earlySenders = new Set<string>();
   /** All answers are newer than this, so an older hey_there changes nothing. */
   let allDoubtedAtMs = clock.monotonicMs();
+  /** False while every known version of the note was written in this run. */
+  let hasOtherWriters = deps.mayHaveNote;
   let onKept = (): void => {};
   let cancelReady: Cancel | undefined;
   let cancelSearch: Cancel | undefined;
@@ -100,6 +103,7 @@ export function createOwnNote(deps: OwnNoteDeps) {
     if (notes.note === undefined && phase === "searching") phase = "recovering";
     const before = notes;
     notes = withCopy(notes, copy);
+    hasOtherWriters ||= notes !== before;
     return notes !== before;
   };
 
@@ -163,6 +167,10 @@ export function createOwnNote(deps: OwnNoteDeps) {
   };
 
   const ask = async (to: Candidate): Promise<PeerState> => {
+    // A Go nara logs a warning if it is asked for a stash that it does not have.
+    const mayHaveCopy = hasOtherWriters || recipients.has(to.name);
+    if (!mayHaveCopy && nara.lives.isGoNara(to.name))
+      return { is: "empty", atMs: clock.monotonicMs() };
     const given = await confidantClient.requestFrom(to);
     if (given.ok) return openCopy(given.value, to.name);
     return given.isDeclined ? { is: "empty", atMs: clock.monotonicMs() } : paused("silent");
@@ -170,6 +178,8 @@ export function createOwnNote(deps: OwnNoteDeps) {
 
   const store = async (to: Candidate, note: Note): Promise<PeerState> => {
     const stored = await confidantClient.storeWith(to, sealed(note));
+    // Without a response, the note may have arrived.
+    if (stored.ok || !stored.isDeclined) recipients.set(to.name, true);
     if (stored.ok) return { is: "holding", version: note.savedAtMs, atMs: clock.monotonicMs() };
     nara.log.info(`${to.name} does not keep the note: ${stored.refusal}`);
     return paused(stored.isDeclined ? "refused" : "silent");
