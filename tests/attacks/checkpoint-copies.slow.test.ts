@@ -82,11 +82,11 @@ test("copies of a checkpoint with different ids do not prevent the next one", as
   expect(countLatestIds()).toBe(1);
 });
 
-test("a checkpoint from the first round does not keep its receivers from voting in the second", async () => {
-  const { voteWithCopiesFor, countLatestIds } = await createScene();
+test("voters that hold different copies agree in the first round", async () => {
+  const { voteWithCopiesFor, heardSince } = await createScene();
   await voteWithCopiesFor(["bob", "carol", "dave"]);
   await voteWithCopiesFor(["bob", "carol", "dave"]);
-  expect(countLatestIds()).toBe(1);
+  expect(heardSince(0, proposal).filter(({ subject }) => subject === "alice")).toHaveLength(2);
 });
 
 test("a copy of a proposal with another round gets no second vote", async () => {

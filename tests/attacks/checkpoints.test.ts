@@ -415,6 +415,15 @@ test("a nara does not vote if another one claims the id of a proposer that is no
   expect(nara.dropped("id_conflict")).toBe(1);
 });
 
+test("a checkpoint from the first round does not keep its receivers from voting in the second", async () => {
+  const nara = await createVotingNara([bob, ...voters]);
+  await nara.takeFromSync(eventOf(checkpointOf(bob, [bob, carol])));
+  await nara.receive("propose", proposalBy(bob, { as_of_time: nowS - 1n }));
+  await nara.receive("propose", proposalBy(bob, { round: 2n }));
+  await nara.pass(5);
+  expect(nara.published("vote").map((wire) => JSON.parse(wire).round)).toEqual([2]);
+});
+
 test("a flood of proposals gets only a few votes a minute", async () => {
   const nara = await createVotingNara([bob, mallory]);
   for (let at = 0n; at < 50n; at++) {
