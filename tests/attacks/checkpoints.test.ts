@@ -417,7 +417,8 @@ test("a nara does not vote if another one claims the id of a proposer that is no
 
 test("a checkpoint from the first round does not keep its receivers from voting in the second", async () => {
   const nara = await createVotingNara([bob, ...voters]);
-  await nara.takeFromSync(eventOf(checkpointOf(bob, [bob, carol])));
+  const { observation } = proposalBy(bob);
+  await nara.takeFromSync(eventOf(checkpointOf(bob, [bob, carol], { observation })));
   await nara.receive("propose", proposalBy(bob, { as_of_time: nowS - 1n }));
   await nara.receive("propose", proposalBy(bob, { round: 2n }));
   await nara.pass(5);
