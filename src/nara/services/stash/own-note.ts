@@ -5,6 +5,8 @@
  *
  * Invariant: the newest copy wins. Every copy passes `withCopy` (note.ts), wherever it comes from.
  */
+
+import { BoundedMap } from "../../base/bounded-map.ts";
 import { maxNoteBytes } from "../../base/limits.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
@@ -84,6 +86,7 @@ export function createOwnNote(deps: OwnNoteDeps) {
   let allDoubtedAtMs = clock.monotonicMs();
   /** False while every known version of the note was written in this run. */
   let hasOtherWriters = deps.mayHaveNote;
+  const recipients = new BoundedMap<string, true>(maxRecipients);
   let onKept = (): void => {};
   let cancelReady: Cancel | undefined;
   let cancelSearch: Cancel | undefined;
