@@ -167,9 +167,10 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
     cancelJoining();
     const delayMs = missedHeartbeats >= 2 ? goReconnectDelayMs() : 0;
     mayRejoinAtMs = clock.monotonicMs() + delayMs;
-    if (delayMs === 0) return greet();
-    holdMessages(delayMs);
-    cancelJoining = nara.after(delayMs, greet);
+    if (delayMs > 0) {
+      holdMessages(delayMs);
+      cancelJoining = nara.after(delayMs, greet);
+    } else greet();
   };
 
   const greet = (): void => {
