@@ -206,7 +206,8 @@ test("a nara that is busy with unknown callers refuses more of them, but answers
   workBudget.spend({ name: "", source: "" }, maxAnsweringBurstMs / 2);
   expect((await scene.get("/narae.json")).status).toBe(429);
   expect(scene.drops).toEqual(["rate_limited"]);
-  expect((await scene.get("/api/stash/status", scene.alice)).status).toBe(501);
+  // The owner's routes are still served. This one accepts only POST.
+  expect((await scene.get("/api/stash/update", scene.alice)).status).toBe(405);
 });
 
 test("one source that sends requests without a name and without pause leaves answers for others", async () => {

@@ -93,10 +93,11 @@ coverSections("plaza-mesh-recording.jsonl", {
       }
     });
 
-    test("each vote of the listener is validly signed, and is its only vote on a recorded proposal", () => {
+    test("the listener votes at most once on a proposal, and abstains instead of dissenting without reports", () => {
       const votes = votesOf(lived);
-      // Another recording may have no proposal about a nara whose life the listener knows.
-      if (vectorsFolder() === ownVectorsFolder) expect(votes).not.toEqual([]);
+      // In another recording, its figures may agree with the empty reports by chance.
+      if (vectorsFolder() === ownVectorsFolder)
+        expect(votes.filter((text) => !JSON.parse(text).approved)).toEqual([]);
       const proposals = of(checkpointTopics.propose).map(({ payload }) => ballotOf(payload));
       const ballots = votes.map(ballotOf);
       expect(proposals).toEqual(expect.arrayContaining(ballots));

@@ -340,13 +340,11 @@ export function createLives(deps: LivesDeps): Lives {
       one.toldStartMs = startMs;
       withNews.add(name);
     },
-    restore(name, saved, stoppedByMs) {
-      const isUnknown = saved.online === "ONLINE" && !isRecent(saved.lastSeenMs);
-      const summary: LifeSummary = isUnknown ? { ...saved, online: "" } : saved;
+    restore(name, summary, stoppedByMs) {
       const isStopping =
-        stoppedByMs !== undefined && saved.lastSeenMs > 0 && saved.online !== "OFFLINE";
+        stoppedByMs !== undefined && summary.lastSeenMs > 0 && summary.online !== "OFFLINE";
       // As for all other observers, a crash ends the run when its last evidence times out.
-      const atMs = Math.min(stoppedByMs ?? 0, saved.lastSeenMs + provenOnlineMs + 1);
+      const atMs = Math.min(stoppedByMs ?? 0, summary.lastSeenMs + provenOnlineMs + 1);
       // It does not fold yet, because the timeout depends on addresses that are still unknown.
       watched.set(name, {
         ...watch(name),
@@ -354,7 +352,7 @@ export function createLives(deps: LivesDeps): Lives {
         evidence: isStopping ? [{ kind: "chau", atMs, patienceMs: provenOnlineMs, id: "" }] : [],
         folded: summary,
         untilEvidence: undefined,
-        goNaraSinceMs: name === me || stoppedByMs !== undefined ? undefined : saved.lastSeenMs,
+        goNaraSinceMs: name === me || stoppedByMs !== undefined ? undefined : summary.lastSeenMs,
       });
       changed.add(name);
     },

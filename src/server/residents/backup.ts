@@ -21,7 +21,7 @@ import {
   mentionsOf,
   type SyncEvent,
 } from "../../nara/events/sync-event.ts";
-import { provenOnlineMs } from "../../nara/life/fold.ts";
+import { type LifeSummary, provenOnlineMs } from "../../nara/life/fold.ts";
 import type { Nara } from "../../nara/nara.ts";
 import {
   type Acquaintance,
@@ -108,7 +108,11 @@ export function openBackup(deps: BackupDeps) {
     const nowMs = msOf(clock.nowNs());
     return entries
       .filter(({ name }) => !reborn.has(name))
-      .map((entry) => ({ ...entry, stoppedByMs: hasStopped(entry, nowMs) ? nowMs : undefined }));
+      .map((entry) => ({
+        ...entry,
+        life: afterDowntime(entry.life, nowMs),
+        stoppedByMs: hasStopped(entry, nowMs) ? nowMs : undefined,
+      }));
   };
 
   const readEvents = async (): Promise<readonly SyncEvent[]> => {
@@ -195,6 +199,12 @@ export function openBackup(deps: BackupDeps) {
     },
   };
 }
+
+/** Whether a nara is still online is unknown if its last evidence has timed out during the downtime. */
+const afterDowntime = (life: LifeSummary, nowMs: number): LifeSummary =>
+  life.online === "ONLINE" && nowMs - life.lastSeenMs > provenOnlineMs
+    ? { ...life, online: "" }
+    : life;
 
 /** A vote contains the id of its voter, which must not outlive an erased or forgotten nara. Nobody could verify it either. */
 function withKnownVotes(event: SyncEvent, isKnown: (id: string) => boolean): SyncEvent {

@@ -155,8 +155,12 @@ export function handleMessages(
       nickname: status.nickname,
     }));
     // A nara sends a hey_there when its address changes. An old newspaper may name one that an attacker has now.
-    if (isLatest && latestHeyThere(from) === undefined) peers.setProven(from, status.meshIp);
-    else if (isLatest) peers.addHint(from, status.meshIp);
+    if (!isLatest) return;
+    const signed = latestHeyThere(from)?.payload.MeshIP;
+    // A hey_there from a backup has not passed `onHeyThere`.
+    if (signed === undefined || !peers.isProven(from))
+      peers.setProven(from, signed ?? status.meshIp);
+    peers.addHint(from, status.meshIp);
   };
 
   neighbourhood.onForgotten(newspaperMemory.forget);
