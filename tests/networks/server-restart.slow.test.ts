@@ -2,89 +2,12 @@
 
 import { expect, test } from "vitest";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
-import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { openBackup, type ResidentsBackup } from "../../src/server/residents/backup.ts";
-import { createMemoryStore } from "../../src/server/store/local-store.ts";
-import { tables } from "../../src/server/store/store.ts";
 import { inventedNara } from "../support/invented-nara.ts";
-import { createNetwork, onlineStates, seedOf } from "../support/network.ts";
-
-const fourNames = ["alice", "bob", "carol", "dave"];
-
-function createServer({ names = fourNames, hasGuides = true, isInCluster = false } = {}) {
-  const crypto = createSimulatedCrypto();
-  const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
-  const { clock, broker, mesh } = network;
-  const store = createMemoryStore(clock);
-  const keysOf = (souls: string) =>
-    names.map((name) => {
-      const { publicKey } = crypto.keyPair(seedOf(`${name} ${souls}`));
-      return { name, publicKey: encodeBase64(publicKey) };
-    });
-  const logged: string[] = [];
-  const pageAddresses: string[] = [];
-  let backup: ResidentsBackup | undefined;
-  let residents: Nara[] = [];
-  let runs = 0;
-
-  const meanwhile = async (work: Promise<unknown> | undefined, ms = 1): Promise<void> => {
-    await Promise.all([work, clock.pass({ ms })]);
-  };
-  const write = () => meanwhile(backup?.write(residents));
-  const stopResidents = () => meanwhile(Promise.all(residents.map((one) => one.stop())), 3000);
-  const disconnectPages = (): void => {
-    broker.down();
-    for (const address of pageAddresses) mesh.unplug(address);
-  };
-  return {
-    ...{ network, clock, broker, crypto, logged, write },
-    table: store.table(tables.backup),
-    async start({ souls = "soul", joining = names.length, staggerMs = 400 } = {}) {
-      const keys = keysOf(souls);
-      const log = ({ text }: { readonly text: string }) => void logged.push(text);
-      backup = openBackup({
-        isInCluster,
-        store,
-        clock,
-        log,
-        residents: keys,
-      });
-      broker.up();
-      for (const address of pageAddresses) mesh.plugIn(address);
-      residents = [];
-      runs += 1;
-      for (const [at, name] of names.slice(0, joining).entries()) {
-        const resident = network.join(name, {
-          ...{ seed: `${name} ${souls}`, device: `${name} ${runs}`, meshIp: `100.64.0.${at + 1}` },
-          ...{ guides: hasGuides ? keys : [], checkpointSchedule: "early", startsLater: true },
-        });
-        await meanwhile(backup.restore(resident).then(resident.start), staggerMs);
-        residents.push(resident);
-      }
-      return residents as [Nara, ...Nara[]];
-    },
-    async stop() {
-      await stopResidents();
-      await write();
-      disconnectPages();
-    },
-    async crash() {
-      disconnectPages();
-      await stopResidents();
-    },
-    openPage(name: string): Nara {
-      const meshIp = `100.64.1.${pageAddresses.length + 1}`;
-      pageAddresses.push(meshIp);
-      const guides = hasGuides ? keysOf("soul") : [];
-      return network.join(name, { meshIp, guides, checkpointSchedule: "when-asked" });
-    },
-    closePage: (page: Nara) => meanwhile(page.stop(), 3000),
-  };
-}
+import { onlineStates } from "../support/network.ts";
+import { createServer, fourNames } from "../support/restartable-server.ts";
 
 const lifeOf = (observer: Nara, name: string) => observer.runtime.lives.lifeOf(name);
 

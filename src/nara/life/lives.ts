@@ -12,7 +12,13 @@ import { msOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
 import { createTieredStore, type TierOf } from "../base/tiers.ts";
 import { isEvidence } from "../events/social.ts";
-import { bringsKey, type SyncEvent, type SyncEventOf, targetOf } from "../events/sync-event.ts";
+import {
+  bringsKey,
+  isSigned,
+  type SyncEvent,
+  type SyncEventOf,
+  targetOf,
+} from "../events/sync-event.ts";
 import type { OnlineState } from "../identity/looks.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import {
@@ -28,7 +34,7 @@ import {
 } from "./fold.ts";
 import type { Listening } from "./listening.ts";
 import { pastFromReports } from "./past.ts";
-import { absencesIn } from "./reports.ts";
+import { absencesIn, reportedRestarts, reportsAbout } from "./reports.ts";
 
 /** A life in the units of the protocol. Times are Unix seconds; 0 means unknown or never. */
 export interface Life {
@@ -197,7 +203,7 @@ export function createLives(deps: LivesDeps): Lives {
     const clockAheadMs = id === "" ? 0 : Math.max(0, ...signs.map(({ aheadMs = 0 }) => aheadMs));
     const atMs = Math.min(datedMs - clockAheadMs, nowMs());
     const isKnown = id !== "" && signs.some((other) => other.id === id);
-    if (isKnown || atMs <= one.summary.lastSeenMs || !isRecent(datedMs)) return;
+    if (isKnown || atMs <= one.summary.lastSeenMs) return;
     if (atMs - one.folded.lastSeenMs > provenOnlineMs) withNews.add(name);
     const sign = { ...dated, atMs, patienceMs: patienceMsFor(name) };
     const aheadMs = kind === "chau" ? 0 : datedMs - nowMs();
@@ -212,8 +218,15 @@ export function createLives(deps: LivesDeps): Lives {
     const { subject, subject_id, voter_ids, as_of_time, observation } = payload;
     if (!voter_ids?.includes(subject_id) || watched.get(subject) === undefined) return;
     const agreedUptimeMs = Number(observation.total_uptime) * 1000;
-    addSign(subject, { kind: "contact", atMs: Number(as_of_time) * 1000, id, agreedUptimeMs });
+    const atMs = Number(as_of_time) * 1000;
+    if (isRecent(atMs)) addSign(subject, { kind: "contact", atMs, id, agreedUptimeMs });
   };
+
+  /** Go naras come and go while the plaza is down, so their hey_theres and chaus from a gap count at any age. */
+  const isMissedByGuide = (name: string, atMs: number): boolean =>
+    deps.tierOf(me) === "guide" &&
+    atMs > (watch(name).goNaraSinceMs ?? Infinity) &&
+    listening.gaps().some(({ fromMs, toMs }) => fromMs < atMs && atMs < toMs);
 
   const believedEventsAbout = (name: string): readonly SyncEvent[] =>
     ledger
@@ -235,6 +248,8 @@ export function createLives(deps: LivesDeps): Lives {
     const reconstructs = deps.reconstructsLives();
     const isFromGuides = one.evidence.some(({ kind }) => kind === "guides");
     if (!reconstructs && (isFromGuides || one.summary.lastSeenMs > 0)) return;
+    // A resident has stopped together with this one, so there is no gap to fill.
+    if (one.evidence.some((item) => item.kind === "chau" && item.id === "")) return;
     const gapFromMs = reconstructs ? listening.lastGap().fromMs : -Infinity;
     const isAfterGap = one.metAtMs >= gapFromMs;
     const before = isAfterGap ? [] : one.evidence.filter(({ atMs }) => atMs <= gapFromMs);
@@ -269,10 +284,20 @@ export function createLives(deps: LivesDeps): Lives {
         ({ emitter, kind, tsNs }) =>
           emitter === me && kind !== "observation" && msOf(tsNs) < untilMs,
       );
-    const summary = { ...past, online: hasStoppedBefore ? "OFFLINE" : past.online, startMs };
+    const begun = { ...past, online: hasStoppedBefore ? "OFFLINE" : past.online, startMs };
+    // A hey_there right after the gap may be a restart that only others could recognise.
+    const seenRestarts =
+      foldLife(begun, after, timeFor(name, one)).summary.restarts - past.restarts;
+    const signed = reportedRestarts(reportsAbout(name, events.filter(isSigned)));
+    const summary = { ...begun, restarts: Math.max(past.restarts, signed.restarts - seenRestarts) };
     const atMs = Math.max(summary.lastSeenMs, gapFromMs + 1);
+    // Go naras count from the reported start as soon as one of them backfills it, so the first run begins there.
+    const isFirstToReport =
+      isStart && past.startMs === 0 && past.online === "ONLINE" && deps.tierOf(name) === "trusted";
+    const started = { ...summary, lastSeenMs: startMs, uptimeMs: 0 };
     one.evidence = [
       ...before,
+      ...(isFirstToReport ? [{ kind: "reports", atMs: startMs, summary: started } as const] : []),
       { kind: "reports", atMs: Math.min(atMs, untilMs), summary },
       ...after,
     ];
@@ -307,7 +332,7 @@ export function createLives(deps: LivesDeps): Lives {
       if (kind === "observation") return;
       if (kind === "checkpoint") return takeCheckpoint(event);
       const atMs = msOf(tsNs);
-      if (isRecent(atMs)) {
+      if (isRecent(atMs) || (bringsKey(event) && isMissedByGuide(name, atMs))) {
         addSign(name, { kind: kind === "hey-there" || kind === "chau" ? kind : "event", atMs, id });
       } else if (bringsKey(event) && watched.get(name) === undefined) {
         refold(name, watch(name));
@@ -318,7 +343,9 @@ export function createLives(deps: LivesDeps): Lives {
       one.goNaraSinceMs = undefined;
       refold(name, one);
     },
-    takeContact: (name, atMs) => addSign(name, { kind: "contact", atMs, id: "" }),
+    takeContact(name, atMs) {
+      if (isRecent(atMs)) addSign(name, { kind: "contact", atMs, id: "" });
+    },
     takeFromGuides(name, summary) {
       const one = watch(name);
       const atMs = summary.lastSeenMs;

@@ -6,7 +6,8 @@
  * (docs/reference/protocol/events-and-ledger.md §7)
  *
  * Where there are guides, a page hears the plaza itself, and they tell it all lives. So of the events of others, a
- * zine from or to a page passes on only what naras did to each other. Go naras get everything.
+ * zine from or to a page passes on only what naras did to each other. Go naras get everything that
+ * they cannot mistake for a restart.
  */
 
 import { createListeners } from "../../base/listeners.ts";
@@ -15,6 +16,8 @@ import { accept, type Outcome } from "../../base/outcome.ts";
 import { shuffled } from "../../base/random.ts";
 import { isTrustedTier } from "../../base/tiers.ts";
 import { isEvidence, social } from "../../events/social.ts";
+import type { SyncEvent } from "../../events/sync-event.ts";
+import type { Lives } from "../../life/lives.ts";
 import type { AskRefusal } from "../../mesh/client.ts";
 import type { ZineExchange } from "../../mesh/endpoints/endpoint.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";
@@ -42,7 +45,7 @@ export interface ZineCounts {
  */
 const lastRoundMs = 500;
 /** In a larger network, gossip has to reach the other Go naras. */
-const reportPush = { periodMs: 30_000, maxReceivers: 12 };
+const goPush = { periodMs: 30_000, maxReceivers: 12 };
 
 export const gossipService = builtInService({
   name: "gossip",
@@ -95,16 +98,23 @@ export const gossipService = builtInService({
       return accept(undefined);
     };
 
-    const contentsAt = createZineContents(nara.ledger, {
+    const author = {
       me: nara.me.name,
       isSecondHand: nara.intake.isSecondHand,
       certainPresenceOf: presence.certainPresenceOf,
       recentReports: presence.recentReports,
-    });
+    };
+    const contentsAt = createZineContents(nara.ledger, author);
+    const contentsForGoAt = createZineContents(
+      {
+        mayShare: nara.ledger.mayShare,
+        since: (sinceNs) => selectSafeForGo(nara.ledger.since(sinceNs), nara.lives),
+      },
+      author,
+    );
 
     const needsOnlyDeeds = (receiver: string): boolean =>
       !nara.trust.policy().gossipsLivesTo(nara.trust.tierOf(receiver)) &&
-      !nara.lives.isGoNara(receiver) &&
       mode() !== "gossip" &&
       presence.neighbour(receiver)?.status.transportMode !== "gossip";
 
@@ -112,8 +122,11 @@ export const gossipService = builtInService({
       event.emitter === nara.me.name || (event.kind === "social" && !isEvidence(event.payload));
 
     /** The events that a zine of this nara to this receiver contains now. */
-    const zineContents = (receiver: string, all = contentsAt(nara.clock.nowNs())) =>
-      needsOnlyDeeds(receiver) ? all.filter(isOwnOrDeed) : all;
+    const zineContents = (receiver: string, all?: readonly PrintedEvent[]) => {
+      if (nara.lives.isGoNara(receiver)) return contentsForGoAt(nara.clock.nowNs());
+      const contents = all ?? contentsAt(nara.clock.nowNs());
+      return needsOnlyDeeds(receiver) ? contents.filter(isOwnOrDeed) : contents;
+    };
 
     const discovery = createDiscovery(nara, (name) => exchangeZine(name, zineContents(name)));
 
@@ -135,22 +148,28 @@ export const gossipService = builtInService({
       await Promise.all(receivers.map((name) => exchangeZine(name, zineContents(name, contents))));
     };
 
-    /** The id of the last report that was pushed. */
-    let pushedReportId: string | undefined;
+    let pushedIds = new Set<string>();
 
     /**
      * Sends new reports straight to Go naras. They gossip only events of the last five minutes, so a report about an
-     * earlier time would reach only some of them, and their uptimes would differ until the next checkpoint.
+     * earlier time would reach only some of them, and their uptimes would differ until the next checkpoint. While
+     * the plaza is down, heartbeats go the same way.
      */
-    const pushReports = (): void => {
-      const latestId = presence.recentReports().at(-1)?.id;
-      if (latestId === undefined || latestId === pushedReportId) return;
-      if (mode() === "mqtt" || presence.hasJustReturned()) return;
-      pushedReportId = latestId;
+    const pushToGoNaras = (): void => {
       const goNaras = new Set(nara.lives.runningGoNaras());
+      const isPlazaDown = presence.canGossipHeartbeat();
+      if (goNaras.size === 0 || mode() === "mqtt") return;
+      if (presence.hasJustReturned() && !isPlazaDown) return;
+      const contents = contentsForGoAt(nara.clock.nowNs());
+      const ids = contents
+        .filter(({ event }) => event.emitter === nara.me.name)
+        .filter(({ event }) => event.kind === "observation" || (isPlazaDown && isHeartbeat(event)))
+        .map(({ event }) => event.id);
+      if (ids.every((id) => pushedIds.has(id))) return;
+      pushedIds = new Set(ids);
       const receivers = reachableNeighbours(nara, presence).filter(({ name }) => goNaras.has(name));
-      for (const { name } of shuffled(receivers, nara.random).slice(0, reportPush.maxReceivers))
-        void exchangeZine(name, zineContents(name));
+      for (const { name } of shuffled(receivers, nara.random).slice(0, goPush.maxReceivers))
+        void exchangeZine(name, contents);
     };
 
     return {
@@ -165,7 +184,7 @@ export const gossipService = builtInService({
           if (source.path === "zine" && payload.type === "tease")
             counts = { ...counts, lastTease: { eventId: id, from: source.from } };
         });
-        nara.every(() => reportPush.periodMs, pushReports);
+        nara.every(() => goPush.periodMs, pushToGoNaras);
         nara.after(firstRoundDelayMs, () => {
           nara.every(
             () => roundPauseMs(presence.own.chattiness()),
@@ -188,6 +207,30 @@ export const gossipService = builtInService({
     };
   },
 });
+
+const isHeartbeat = ({ kind, payload }: SyncEvent): boolean =>
+  kind === "social" && isEvidence(payload);
+
+/**
+ * A Go nara counts a restart if a zine has any event of a nara that it regards as absent
+ * (docs/reference/protocol/events-and-ledger.md §4, Batch order). So two kinds of events are left out:
+ *
+ * - Pings and reports that are newer than their author's last heartbeat. If the author crashes, they would still be
+ *   in zines when that heartbeat times out.
+ * - The chau of a nara that is back. A receiver that has missed the hey_there would apply it again.
+ *
+ * @param events the oldest first
+ */
+function selectSafeForGo(events: readonly SyncEvent[], lives: Lives): SyncEvent[] {
+  const heartbeatsNs = new Map(
+    events.filter(isHeartbeat).map(({ emitter, tsNs }) => [emitter, tsNs]),
+  );
+  return events.filter(({ kind, emitter, tsNs }) => {
+    if (kind === "chau") return lives.lifeOf(emitter).online !== "ONLINE";
+    if (kind !== "ping" && kind !== "observation") return true;
+    return lives.isGoNara(emitter) || tsNs <= (heartbeatsNs.get(emitter) ?? 0n);
+  });
+}
 
 /** Time before the first pause begins. */
 export const firstRoundDelayMs = 30_000;

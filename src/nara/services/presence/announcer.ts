@@ -11,7 +11,7 @@ import type { Cancel } from "../../base/ports.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { chau, chauPayload, heyThere, heyTherePayload } from "../../events/presence.ts";
 import { evidencePayload, social } from "../../events/social.ts";
-import { encodeSyncEvent } from "../../events/sync-event.ts";
+import { encodeSyncEvent, newSyncEvent } from "../../events/sync-event.ts";
 import { evidencePeriodMs, provenOnlineMs } from "../../life/fold.ts";
 import { buzzOf, newspaperIntervalS } from "../../neighbours/buzz.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
@@ -34,6 +34,8 @@ const firstNewspaperMs = 1000;
  */
 const maxSilenceMs = provenOnlineMs - 30_000;
 const evidenceSeenAfterMs = 3000;
+/** Go naras read new evidence from their ledgers once a second. */
+const goMaintenanceMs = 1200;
 /**
  * After an outage of the plaza, Go naras reconnect up to this much later than this nara, and miss all that it has
  * published until then (docs/reference/protocol/presence-and-life.md §1, Connection lost).
@@ -67,8 +69,9 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
   let lastEvidenceNs: bigint | undefined;
   /** Heartbeats that were due while the plaza was closed. After two, Go naras regard this nara as MISSING. */
   let missedHeartbeats = 0;
-  /** Monotonic ms. Heartbeats wait for the first, and all other messages for the second. */
-  let [mayRejoinAtMs, evidenceSeenAtMs] = [0, 0];
+  let isWaitingForGoNaras = false;
+  /** Monotonic ms. Until then, only heartbeats are sent. */
+  let evidenceSeenAtMs = 0;
   let announcedAddress = "";
   let cancelAddressChange: Cancel = () => {};
   let omitsChau = false;
@@ -82,10 +85,11 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
 
   /** Such a nara does not use the plaza, and sends its events only in zines. */
   const gossipsOnly = (): boolean => nara.settings.transport.mode() === "gossip";
-  const canSend = (): boolean =>
-    (nara.plaza.isOpen() && clock.monotonicMs() >= mayRejoinAtMs) || gossipsOnly();
-  const goReconnectDelayMs = (): number =>
-    nara.lives.runningGoNaras().length > 0 ? goReconnectMs : 0;
+  const canSend = (): boolean => (nara.plaza.isOpen() && !isWaitingForGoNaras) || gossipsOnly();
+  const hasGoNeighbours = (): boolean => nara.lives.runningGoNaras().length > 0;
+  /** While only the plaza is down, zines keep this nara online for Go naras. */
+  const canGossipHeartbeat = (): boolean =>
+    !nara.plaza.isOpen() && nara.mesh.address() !== "" && missedHeartbeats < 2 && hasGoNeighbours();
   const holdMessages = (evidenceInMs: number): void => {
     evidenceSeenAtMs = Math.max(
       evidenceSeenAtMs,
@@ -96,8 +100,8 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
   /** Notes that others have evidence now, and plans the next one. */
   const noteEvidence = (untilNextMs = evidenceDelayMs(random.fraction())): void => {
     cancelNextEvidence();
-    // While the plaza is closed, nobody receives anything. When it opens, evidence is sent again.
-    if (canSend()) [lastEvidenceNs, missedHeartbeats] = [clock.nowNs(), 0];
+    // While it cannot send, nobody receives anything. When the plaza opens, evidence is sent again.
+    if (canSend() || canGossipHeartbeat()) [lastEvidenceNs, missedHeartbeats] = [clock.nowNs(), 0];
     cancelNextEvidence = nara.after(untilNextMs, () => {
       missedHeartbeats += 1;
       sendEvidence();
@@ -105,13 +109,19 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
   };
 
   const sendEvidence = (): void => {
-    if (canSend()) nara.emit(social, evidencePayload(me.name));
+    if (canSend() || canGossipHeartbeat()) nara.emit(social, evidencePayload(me.name));
     noteEvidence();
   };
 
-  /** Sends evidence twice, because one message may be lost. Other messages have to wait. */
+  /**
+   * Sends evidence twice, because one message may be lost. Other messages have to wait. Go naras get an unsigned
+   * heartbeat before that, because they count a restart if a zine repeats a signed one within their next second.
+   */
   const sendEvidenceFirst = (): void => {
-    sendEvidence();
+    if (canSend() && hasGoNeighbours()) {
+      nara.publish(social, newSyncEvent("social", clock.nowNs(), evidencePayload(me.name)));
+      noteEvidence(goMaintenanceMs);
+    } else sendEvidence();
     nara.after(evidenceSeenAfterMs / 2, sendEvidence);
     holdMessages(0);
   };
@@ -130,8 +140,6 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
   const sendHeyThere = (): void => {
     const nowMs = clock.monotonicMs();
     if (nowMs - (lastHeyThereMs ?? -Infinity) <= minHeyTherePauseMs) return;
-    // Go naras that miss the first hey_there would count a restart for each howdy and newspaper.
-    if (lastHeyThereMs === undefined && goReconnectDelayMs() > 0) holdMessages(goReconnectMs);
     lastHeyThereMs = nowMs;
     own.noteAnnouncement();
     own.addBuzz(buzzOf.ownHeyThere);
@@ -160,21 +168,21 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
   };
 
   /**
-   * After a long outage, this nara stays silent until all Go naras are back. Otherwise the first of them would
-   * gossip its heartbeat to the others, which count that as a restart (presence-and-life §5, Mark online).
+   * After a long outage or a restart, this nara stays silent until all Go naras are back. Otherwise the first of them
+   * would gossip its events to the others, which count that as a further restart (presence-and-life §5, Mark online).
    */
   const join = (): void => {
     cancelJoining();
-    const delayMs = missedHeartbeats >= 2 ? goReconnectDelayMs() : 0;
-    mayRejoinAtMs = clock.monotonicMs() + delayMs;
-    if (delayMs > 0) {
-      holdMessages(delayMs);
-      cancelJoining = nara.after(delayMs, greet);
+    const wasAbsent = missedHeartbeats >= 2 || lastHeyThereMs === undefined;
+    isWaitingForGoNaras = wasAbsent && hasGoNeighbours();
+    if (isWaitingForGoNaras) {
+      holdMessages(goReconnectMs);
+      cancelJoining = nara.after(goReconnectMs, greet);
     } else greet();
   };
 
   const greet = (): void => {
-    mayRejoinAtMs = 0;
+    isWaitingForGoNaras = false;
     // The last messages may have been lost with the old connection.
     if (lastHeyThereMs !== undefined) sendEvidenceFirst();
     const waitMs = breakSilence();
@@ -265,6 +273,9 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
     },
     /** Others may still regard this nara as absent, and would count a howdy or a zine as a restart. */
     isHoldingMessages: (): boolean => clock.monotonicMs() < evidenceSeenAtMs,
+    canGossipHeartbeat,
+    /** A ping event before the first hey_there would hide that this nara has restarted. */
+    isFirstHeyThereDelayed: (): boolean => lastHeyThereMs === undefined && evidenceSeenAtMs > 0,
     sayChau,
     onHeyThereSent: heyThereListeners.add,
     start(): void {

@@ -102,11 +102,14 @@ export const presenceService = builtInService({
       ownChanges.notify();
     };
 
+    const isPassive = (): boolean =>
+      settings.manners.readOnly || announcer.isFirstHeyThereDelayed();
+
     const updateLives = (): void => {
       lives.update();
       neighbourhood.refresh();
       checkOwnListening(nara, neighbourhood);
-      if (settings.manners.readOnly) return;
+      if (isPassive()) return;
       reporter.note(me.name);
       reporter.report();
       checkSilence();
@@ -123,8 +126,7 @@ export const presenceService = builtInService({
       neighbour: neighbourhood.get,
       neighbours: neighbourhood.all,
       /** In read-only mode, a nara calls nobody (§3). */
-      neighboursToCall: (): readonly Neighbour[] =>
-        settings.manners.readOnly ? [] : neighbourhood.all(),
+      neighboursToCall: (): readonly Neighbour[] => (isPassive() ? [] : neighbourhood.all()),
       /** The state of this nara may have changed. It is emitted each second. */
       onOwnChange: ownChanges.add,
       onNeighbourChange: neighbourhood.onChange,
@@ -153,6 +155,7 @@ export const presenceService = builtInService({
         return life.lastSeenS >= Math.floor(listening.lastGap().toMs / 1000) ? life.online : "";
       },
       recentReports: reporter.recent,
+      canGossipHeartbeat: announcer.canGossipHeartbeat,
       /** This nara has missed messages until a moment ago, and asks others for them now. */
       hasJustReturned,
       /** False while booting, after waking, during quiet hours, and in read-only mode. */

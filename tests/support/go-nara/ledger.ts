@@ -1,0 +1,208 @@
+/**
+ * The ledger of a Go nara, and the figures that it derives from it (docs/reference/protocol/events-and-ledger.md
+ * §5, §8). It believes every event, signed or not. It has no capacity, because no simulation would fill it.
+ */
+import { nsPerS } from "../../../src/nara/base/nanoseconds.ts";
+import {
+  newestFirst,
+  oldestFirst,
+  type SyncEvent,
+  type SyncEventOf,
+  whyInvalid,
+} from "../../../src/nara/events/sync-event.ts";
+
+export type GoLedger = ReturnType<typeof createGoLedger>;
+type Observation = SyncEventOf<"observation">;
+
+const maxPingsPerTarget = 5;
+const maxObservationsPerPair = 20;
+export const missingAfterS = 300;
+
+export function createGoLedger() {
+  /** By id, in the order of arrival. */
+  const stored = new Map<string, SyncEvent>();
+  /** The online projection. An eviction resets it. */
+  let projection: Map<string, { status: string; tsNs: bigint }> | undefined;
+
+  const events = (): readonly SyncEvent[] => [...stored.values()];
+  const observationsAbout = (name: string): readonly Observation[] =>
+    events().filter(
+      (event): event is Observation =>
+        event.kind === "observation" && event.payload.subject === name,
+    );
+  const checkpointsAbout = (name: string) =>
+    events().filter(
+      (event): event is SyncEventOf<"checkpoint"> =>
+        event.kind === "checkpoint" && event.payload.subject === name,
+    );
+  const latestCheckpoint = (name: string) =>
+    newestFirst(
+      checkpointsAbout(name).map((event) => ({ event, tsNs: event.payload.as_of_time })),
+    )[0]?.event;
+
+  const project = (event: SyncEvent): void => {
+    for (const [name, status] of Object.entries(statusesIn(event))) {
+      const known = projection?.get(name);
+      if (known === undefined || event.tsNs > known.tsNs)
+        projection?.set(name, { status, tsNs: event.tsNs });
+    }
+  };
+
+  const evict = (event: SyncEvent | undefined): void => {
+    if (event !== undefined && stored.delete(event.id)) projection = undefined;
+  };
+
+  /** Runs before the validation, so a duplicate evicts an observation, too. */
+  const compactPair = ({ payload: { observer, subject } }: Observation): void => {
+    const pair = observationsAbout(subject).filter(({ payload }) => payload.observer === observer);
+    if (pair.length < maxObservationsPerPair) return;
+    const sorted = oldestFirst(pair);
+    const other = sorted.find(({ payload }) => payload.type !== "restart");
+    evict(other ?? (latestCheckpoint(subject) && sorted[0]));
+  };
+
+  /** @returns whether the event was stored */
+  const add = (event: SyncEvent): boolean => {
+    if (event.kind === "observation") compactPair(event);
+    if (stored.has(event.id) || whyInvalid(event) !== undefined) return false;
+    if (event.kind === "ping") {
+      const pings = events().filter(
+        ({ kind, payload }) => kind === "ping" && payload.target === event.payload.target,
+      );
+      const oldest = pings.length < maxPingsPerTarget ? undefined : oldestFirst(pings)[0];
+      if (oldest !== undefined && event.tsNs <= oldest.tsNs) return false;
+      evict(oldest);
+    }
+    stored.set(event.id, event);
+    project(event);
+    return true;
+  };
+
+  const backfillOf = (name: string) =>
+    observationsAbout(name).find(({ payload }) => payload.is_backfill)?.payload;
+
+  const restartsOf = (name: string): bigint => {
+    const checkpoint = latestCheckpoint(name)?.payload;
+    const backfill = backfillOf(name);
+    const starts = observationsAbout(name)
+      .filter(({ payload }) => payload.type === "restart" && !payload.is_backfill)
+      .map(({ payload }) => payload.start_time)
+      .filter((startS) =>
+        checkpoint ? startS > checkpoint.as_of_time : startS !== backfill?.start_time,
+      );
+    const base = checkpoint?.observation.restarts ?? backfill?.restart_num ?? 0n;
+    return base + BigInt(new Set(starts).size);
+  };
+
+  const uptimeOf = (name: string, nowS: bigint): bigint => {
+    const checkpoint = latestCheckpoint(name)?.payload;
+    const changes = observationsAbout(name)
+      .filter(({ payload }) => payload.type === "status-change")
+      .map(({ tsNs, payload }) => ({ atS: tsNs / nsPerS, state: payload.online_state }))
+      .filter(({ atS }) => atS > (checkpoint?.as_of_time ?? 0n))
+      .sort((left, right) => Number(left.atS - right.atS));
+    let totalS = checkpoint?.observation.total_uptime ?? 0n;
+    let sinceS = checkpoint ? undefined : backfillOf(name)?.start_time;
+    for (const { atS, state } of changes) {
+      if (state === "ONLINE") sinceS ??= atS;
+      else [totalS, sinceS] = [totalS + atS - (sinceS ?? atS), undefined];
+    }
+    return totalS + nowS - (sinceS ?? nowS);
+  };
+
+  const startOf = (name: string): bigint =>
+    sorted(
+      [
+        ...observationsAbout(name).map(({ payload }) => payload.start_time),
+        ...checkpointsAbout(name).map(({ payload }) => payload.observation.start_time),
+      ].filter(isPositive),
+    )[0] ?? 0n;
+
+  return {
+    add,
+    events,
+    observationsAbout,
+    latestCheckpoint,
+    backfillOf,
+    /** Adds an own first-seen, restart or backfill, unless the same fact is stored already. */
+    addUnlessKnown(event: Observation): boolean {
+      const { type, subject, observer, restart_num, start_time } = event.payload;
+      const isKnown = observationsAbout(subject).some(({ payload }) =>
+        type === "restart"
+          ? payload.type === type &&
+            payload.restart_num === restart_num &&
+            payload.start_time === start_time
+          : type === "first-seen" && payload.type === type && payload.observer === observer,
+      );
+      return !isKnown && add(event);
+    },
+    /** The status by the newest event; "" if there is none. */
+    statusOf(name: string, nowNs: bigint): string {
+      if (projection === undefined) {
+        projection = new Map();
+        oldestFirst(stored.values()).forEach(project);
+      }
+      const { status = "", tsNs = 0n } = projection.get(name) ?? {};
+      const isStale = nowNs - tsNs > BigInt(missingAfterS) * nsPerS;
+      return status === "ONLINE" && isStale ? "MISSING" : status;
+    },
+    /** What a Go nara proposes and votes. */
+    figuresOf: (name: string, nowNs: bigint) => ({
+      restarts: restartsOf(name),
+      total_uptime: uptimeOf(name, nowNs / nsPerS),
+      start_time: startOf(name),
+    }),
+    /** What a Go nara copies into its record of a neighbour after its start. */
+    opinionOf(name: string) {
+      const records = observationsAbout(name)
+        .map(({ payload }) => payload)
+        .filter(({ type }) => type !== "status-change");
+      const counted = records.filter(
+        ({ type, restart_num }) => type === "restart" && restart_num > 0n,
+      );
+      const highest = sorted(records.map(({ restart_num }) => restart_num)).at(-1) ?? 0n;
+      const mean = trimmedMean(counted.map(({ restart_num }) => restart_num));
+      const hasSeveralObservers = new Set(counted.map(({ observer }) => observer)).size > 1;
+      return {
+        startTimeS: Number(
+          trimmedMean(records.map(({ start_time }) => start_time).filter(isPositive)),
+        ),
+        restarts: Number(hasSeveralObservers ? mean : highest),
+        lastRestartS: Math.max(0, ...records.map(({ last_restart }) => Number(last_restart))),
+      };
+    },
+  };
+}
+
+/** The status that an event shows, by name. */
+function statusesIn({ kind, payload }: SyncEvent): Record<string, string> {
+  switch (kind) {
+    case "hey-there":
+      return { [payload.From]: "ONLINE" };
+    case "chau":
+      return { [payload.From]: "OFFLINE" };
+    case "seen":
+      return { [payload.subject]: "ONLINE" };
+    case "social":
+      return { [payload.actor]: "ONLINE" };
+    case "ping":
+      return { [payload.observer]: "ONLINE", [payload.target]: "ONLINE" };
+    case "observation":
+      return {
+        [payload.subject]: payload.type === "status-change" ? payload.online_state : "ONLINE",
+      };
+    default:
+      return {};
+  }
+}
+
+/** The mean of the values between a fifth and five times the median. No value may be negative. */
+export function trimmedMean(values: readonly bigint[]): bigint {
+  const median = sorted(values)[values.length >> 1];
+  if (median === undefined) return 0n;
+  const near = values.filter((value) => value >= median / 5n && value <= (median * 5n || 10n));
+  return near.reduce((sum, value) => sum + value) / BigInt(near.length);
+}
+
+const sorted = (values: readonly bigint[]) => values.toSorted((a, b) => Number(a - b));
+const isPositive = (value: bigint): boolean => value > 0n;

@@ -1,0 +1,126 @@
+/** A Go nara's zines, boot recovery and endpoints (docs/reference/protocol/events-and-ledger.md §6, §7). */
+import { secondsOf } from "../../../src/nara/base/nanoseconds.ts";
+import type { MeshResponse } from "../../../src/nara/base/ports.ts";
+import { shuffled } from "../../../src/nara/base/random.ts";
+import { fromUtf8 } from "../../../src/nara/codec/utf8.ts";
+import { decodeSyncEvent } from "../../../src/nara/events/sync-event.ts";
+import { pingAnswer } from "../../../src/nara/mesh/endpoints/peer-info.ts";
+import { nameHeader, signResponse } from "../../../src/nara/mesh/wire/auth.ts";
+import {
+  emptyAnswer,
+  jsonAnswer,
+  jsonText,
+  notFound,
+  successAnswer,
+  textAnswer,
+} from "../../../src/nara/mesh/wire/http.ts";
+import { meshUrl } from "../../../src/nara/mesh/wire/protocol.ts";
+import type { InSteps } from "../../../src/nara/sync/event-list.ts";
+import { readSyncRequest, writeSyncAnswer } from "../../../src/nara/sync/sync-request.ts";
+import { createEventPrinter, readSyncResponse } from "../../../src/nara/sync/sync-response.ts";
+import { readZine, saysChau, writeZine } from "../../../src/nara/sync/zine.ts";
+import type { GoNeighbour, GoNeighbourhood } from "./neighbourhood.ts";
+import type { GoProcess } from "./process.ts";
+
+export function createGoMesh(go: GoProcess, neighbourhood: GoNeighbourhood) {
+  const { me, ledger, random } = go;
+  const printEvent = createEventPrinter(Infinity, () => "");
+
+  /** All events of the last five minutes, whoever has made them. */
+  const printZine = (): string => {
+    const recent = ledger.events().filter(({ tsNs }) => tsNs >= go.nowNs() - 300_000_000_000n);
+    return writeZine(
+      recent.map((event) => ({ event, text: printEvent(event) })),
+      me,
+      go.nowNs(),
+    );
+  };
+
+  const exchangeZine = async ({ meshIp, isIndexed }: GoNeighbour, mine: string): Promise<void> => {
+    if (!isIndexed) return;
+    const theirs = finish(
+      readZine((await go.request(meshUrl(meshIp), "/gossip/zine", mine)) ?? ""),
+    );
+    if (!theirs.ok) return;
+    neighbourhood.merge(theirs.value.events);
+    neighbourhood.markOnline(theirs.value.from, Number(theirs.value.createdAtS));
+  };
+
+  const fetchEvents = async ({ meshIp }: GoNeighbour, query: object): Promise<void> => {
+    const body = JSON.stringify({ from: me.name, ...query });
+    const text = await go.request(meshUrl(meshIp), "/events/sync", body);
+    const response = finish(readSyncResponse(text ?? ""));
+    if (response.ok) neighbourhood.merge(response.value.events);
+  };
+
+  const badRequest = () => textAnswer(400, "Invalid JSON");
+  const endpoints: Record<string, (body: string) => MeshResponse> = {
+    "/gossip/zine"(body) {
+      const theirs = finish(readZine(body));
+      if (!theirs.ok) return badRequest();
+      neighbourhood.merge(theirs.value.events);
+      if (!saysChau(theirs.value))
+        neighbourhood.markOnline(theirs.value.from, Number(theirs.value.createdAtS));
+      return jsonText(printZine());
+    },
+    "/events/sync"(body) {
+      const request = readSyncRequest(body);
+      if (!request.ok) return badRequest();
+      const answerer = { ...me, nowNs: go.nowNs(), random, printEvent };
+      return jsonText(writeSyncAnswer(request.value, ledger.events(), answerer));
+    },
+    "/dm"(body) {
+      const event = decodeSyncEvent(body);
+      if (!event.ok) return badRequest();
+      const isAdded = ledger.add(event.value);
+      neighbourhood.markOnline(event.value.emitter, secondsOf(event.value.tsNs));
+      return successAnswer(me.name, isAdded);
+    },
+    "/mesh/message": () => emptyAnswer(200),
+  };
+
+  go.serve(async ({ target, headers, body }) => {
+    if (target === "/ping") {
+      const pong = { from: me.name, mesh_ip: me.meshIp, public_key: me.publicKey, t: go.nowNs() };
+      return jsonAnswer(pingAnswer, pong);
+    }
+    const endpoint = endpoints[target];
+    if (endpoint === undefined) return notFound();
+    if (!neighbourhood.get(headers.get(nameHeader) ?? "")?.publicKey)
+      return textAnswer(401, "Authentication failed: unknown sender");
+    const response = endpoint(fromUtf8(body));
+    const signature = signResponse(me, go.nowNs(), response.body);
+    return { ...response, headers: new Map([...response.headers, ...signature]) };
+  });
+
+  const peers = () =>
+    shuffled(
+      neighbourhood.online().filter(({ meshIp }) => meshIp !== ""),
+      random,
+    );
+
+  return {
+    async gossip(): Promise<void> {
+      const zine = printZine();
+      const receivers = peers().slice(0, 3 + go.below(3));
+      await Promise.all(receivers.map((receiver) => exchangeZine(receiver, zine)));
+    },
+    async recover(): Promise<void> {
+      const sample = { mode: "sample", sample_size: 5000 };
+      await Promise.all(
+        peers()
+          .slice(0, 10)
+          .map((peer) => fetchEvents(peer, sample)),
+      );
+      for (const peer of peers().slice(0, 5))
+        await fetchEvents(peer, { mode: "page", page_size: 1000, services: ["checkpoint"] });
+    },
+  };
+}
+
+function finish<Value>(steps: InSteps<Value>): Value {
+  for (;;) {
+    const step = steps.next();
+    if (step.done) return step.value;
+  }
+}

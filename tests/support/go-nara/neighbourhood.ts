@@ -1,0 +1,198 @@
+/**
+ * A Go nara's records of its neighbours: who is online, who has restarted, and the reports about that
+ * (docs/reference/protocol/presence-and-life.md §5, §6).
+ */
+import type { ObservationPayload } from "../../../src/nara/events/observation.ts";
+import {
+  actorOf,
+  newSyncEvent,
+  type SyncEvent,
+  targetOf,
+} from "../../../src/nara/events/sync-event.ts";
+import type { OnlineState } from "../../../src/nara/identity/looks.ts";
+import { missingAfterS } from "./ledger.ts";
+import type { GoProcess } from "./process.ts";
+
+export type GoNeighbourhood = ReturnType<typeof createGoNeighbourhood>;
+export type GoNeighbour = ReturnType<typeof newNeighbour>;
+
+const newNeighbour = (name: string) => ({
+  name,
+  publicKey: "",
+  meshIp: "",
+  id: "",
+  /** Only a howdy or the first newspaper puts the id into the index, which zines need. */
+  isIndexed: false,
+  online: "" as OnlineState,
+  startTimeS: 0,
+  restarts: 0,
+  lastRestartS: 0,
+  lastSeenS: 0,
+  lastPingTimeS: 0,
+  verification: { atS: 0, isOnline: false },
+});
+
+export function createGoNeighbourhood(go: GoProcess, isBooting: () => boolean) {
+  const { me, ledger, nowS } = go;
+  const neighbours = new Map<string, GoNeighbour>();
+  const all = () => [...neighbours.values()];
+  const online = () => all().filter((neighbour) => neighbour.online === "ONLINE");
+
+  const meet = (name: string): GoNeighbour => {
+    const neighbour = neighbours.get(name) ?? newNeighbour(name);
+    if (name !== me.name && name !== "") neighbours.set(name, neighbour);
+    return neighbour;
+  };
+
+  const report = (subject: string, fields: Partial<ObservationPayload>): void => {
+    const payload = { observer: me.name, subject, importance: 3n, ...fields };
+    ledger.addUnlessKnown(newSyncEvent("observation", go.nowNs(), payload));
+  };
+
+  const reportRestart = (neighbour: GoNeighbour, is_backfill: boolean, atS: number): void =>
+    report(neighbour.name, {
+      type: "restart",
+      is_backfill,
+      start_time: BigInt(neighbour.startTimeS),
+      restart_num: BigInt(neighbour.restarts),
+      last_restart: BigInt(atS),
+    });
+
+  const hasAnotherReported = (name: string, matches: (fact: ObservationPayload) => boolean) =>
+    ledger
+      .observationsAbout(name)
+      .filter(({ tsNs }) => tsNs > go.nowNs() - 15_000_000_000n)
+      .some(({ payload }) => payload.observer !== me.name && matches(payload));
+
+  /** Each proof of life of an absent nara counts as a restart, whatever kind of message it is. */
+  const markOnline = (name: string, atS = nowS()): void => {
+    const isRecent = nowS() - atS < missingAfterS;
+    if (name === me.name || !(neighbours.has(name) || isRecent || isBooting())) return;
+    const neighbour = meet(name);
+    if (neighbour.online === "" && !isBooting())
+      report(name, { type: "first-seen", start_time: BigInt(atS) });
+    if (neighbour.startTimeS === 0) {
+      const opinion = ledger.opinionOf(name);
+      neighbour.startTimeS = opinion.startTimeS;
+      neighbour.restarts ||= opinion.restarts;
+      neighbour.lastRestartS ||= opinion.lastRestartS;
+    }
+    if (neighbour.online === "OFFLINE" || neighbour.online === "MISSING") {
+      neighbour.restarts += 1;
+      neighbour.lastRestartS = atS;
+      const snapshot = { ...neighbour };
+      if (!isBooting())
+        go.after(go.below(5000), () => {
+          if (!hasAnotherReported(name, ({ type }) => type === "restart"))
+            reportRestart(snapshot, false, nowS());
+        });
+    }
+    if (isRecent) neighbour.online = "ONLINE";
+    neighbour.lastSeenS = atS;
+  };
+
+  /** The port is appended to every address, so a nara whose address has a port never answers. */
+  const ping = async (neighbour: GoNeighbour): Promise<boolean> => {
+    const sentNs = go.nowNs();
+    if ((await go.request(`http://${neighbour.meshIp}:7433`, "/ping")) === undefined) return false;
+    neighbour.lastPingTimeS = nowS();
+    const rtt = Number((go.nowNs() - sentNs) / 1_000_000n);
+    const payload = { observer: me.name, target: neighbour.name, rtt };
+    ledger.add(go.signEvent(newSyncEvent("ping", go.nowNs(), payload)));
+    return true;
+  };
+
+  /** Pings once a minute at most, and repeats the last result in between. */
+  const verifyOnline = async (neighbour: GoNeighbour): Promise<boolean> => {
+    const { verification } = neighbour;
+    if (nowS() - verification.atS < 60) return verification.isOnline;
+    verification.atS = nowS();
+    verification.isOnline = await ping(neighbour);
+    if (verification.isOnline) [neighbour.online, neighbour.lastSeenS] = ["ONLINE", nowS()];
+    return verification.isOnline;
+  };
+
+  const reportMissing = async (neighbour: GoNeighbour): Promise<void> => {
+    await go.sleep(go.below(10_000));
+    if (hasAnotherReported(neighbour.name, (fact) => fact.online_state === "MISSING")) return;
+    if (await verifyOnline(neighbour)) return;
+    report(neighbour.name, { type: "status-change", online_state: "MISSING", importance: 2n });
+  };
+
+  const discoverNames = (events: readonly SyncEvent[]): void => {
+    for (const event of events) {
+      if (event.kind === "hey-there") {
+        const neighbour = meet(event.payload.From);
+        neighbour.publicKey ||= event.payload.PublicKey;
+        neighbour.meshIp ||= event.payload.MeshIP;
+      } else if (isBooting() || nowS() - Number(event.tsNs / 1_000_000_000n) < missingAfterS) {
+        [event.emitter, actorOf(event), targetOf(event)].forEach(meet);
+      }
+    }
+  };
+
+  const applyChausAndEmitters = (events: readonly SyncEvent[]): void => {
+    const chaus = events.filter(({ kind }) => kind === "chau");
+    for (const { emitter, tsNs } of chaus) {
+      const hasReturned = ledger
+        .events()
+        .some(
+          (event) => event.kind === "hey-there" && event.emitter === emitter && event.tsNs > tsNs,
+        );
+      if (!hasReturned && meet(emitter).online === "ONLINE") meet(emitter).online = "OFFLINE";
+    }
+    const skipped = new Set(["", ...chaus.map(({ emitter }) => emitter)]);
+    for (const { emitter, tsNs } of events) {
+      if (!skipped.has(emitter) && neighbours.get(emitter)?.online !== "ONLINE")
+        markOnline(emitter, Number(tsNs / 1_000_000_000n));
+      skipped.add(emitter);
+    }
+  };
+
+  return {
+    get: (name: string) => neighbours.get(name),
+    all,
+    online,
+    meet,
+    markOnline,
+    /** Takes a zine or a sync response. The authors of its events count as online before the events are stored. */
+    merge(events: readonly SyncEvent[]): void {
+      discoverNames(events);
+      if (!isBooting()) applyChausAndEmitters(events);
+      events.forEach(ledger.add);
+    },
+    /** Copies the online projection into the records. That never counts as a restart. It runs each second. */
+    async maintain(): Promise<void> {
+      for (const neighbour of isBooting() ? [] : all()) {
+        const status = ledger.statusOf(neighbour.name, go.nowNs());
+        const isGoingMissing = neighbour.online === "ONLINE" && status === "MISSING";
+        if (status === "" || (isGoingMissing && (await verifyOnline(neighbour)))) continue;
+        neighbour.online = status as OnlineState;
+        if (isGoingMissing) void reportMissing(neighbour);
+      }
+    },
+    /** Naras that have never answered come first, so ours take nearly all of these pings. */
+    async pingForCoordinates(): Promise<void> {
+      const [target] = online()
+        .map((neighbour) => {
+          const { lastPingTimeS } = neighbour;
+          const priority = lastPingTimeS === 0 ? 1000 : nowS() - lastPingTimeS + 200;
+          return { neighbour, priority: priority + 10 * go.random.fraction() };
+        })
+        .sort((left, right) => right.priority - left.priority);
+      if (target !== undefined) await ping(target.neighbour);
+    },
+    adoptOpinions(): void {
+      for (const neighbour of all()) {
+        const opinion = ledger.opinionOf(neighbour.name);
+        for (const field of ["startTimeS", "restarts", "lastRestartS"] as const)
+          neighbour[field] = opinion[field] || neighbour[field];
+      }
+    },
+    backfill(): void {
+      for (const neighbour of all())
+        if (ledger.backfillOf(neighbour.name) === undefined)
+          reportRestart(neighbour, true, neighbour.lastRestartS);
+    },
+  };
+}

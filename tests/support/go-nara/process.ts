@@ -1,0 +1,103 @@
+/** One run of a Go nara: its identity, its timers, its ledger and its connections. Nothing survives `kill`. */
+import { secondsOf } from "../../../src/nara/base/nanoseconds.ts";
+import type { MeshHandler, PlazaLink } from "../../../src/nara/base/ports.ts";
+import { encodeBase64 } from "../../../src/nara/codec/base64.ts";
+import { fromUtf8, utf8 } from "../../../src/nara/codec/utf8.ts";
+import { type SyncEvent, signSyncEvent } from "../../../src/nara/events/sync-event.ts";
+import { createIdentity } from "../../../src/nara/identity/identity.ts";
+import { bindSoul } from "../../../src/nara/identity/soul.ts";
+import { signRequest } from "../../../src/nara/mesh/wire/auth.ts";
+import { createSeededRandom } from "../../../src/nara/testing/seeded-random.ts";
+import { type Network, seedOf } from "../network.ts";
+import { createGoLedger } from "./ledger.ts";
+
+export type GoProcess = ReturnType<typeof createGoProcess>;
+
+export interface GoNaraOptions {
+  readonly name: string;
+  readonly meshIp: string;
+  /** Of its random numbers. Its keys follow from its name alone. */
+  readonly seed: string;
+}
+
+export function createGoProcess(network: Network, { name, meshIp, seed }: GoNaraOptions) {
+  const { clock, broker } = network;
+  const { id, soul } = createIdentity(bindSoul(seedOf(name), name), name);
+  const keyPair = network.crypto.keyPair(soul.seed);
+  const me = { name, id, meshIp, keyPair, publicKey: encodeBase64(keyPair.publicKey) };
+  const random = createSeededRandom(`${name} ${seed}`);
+  const transport = network.mesh.join(meshIp);
+  const subscriptions = new Map<string, (text: string, topic: string) => void>();
+  let link: PlazaLink | undefined;
+  let stopServing = (): void => {};
+  let isAlive = true;
+  let openInbox = (): void => {};
+  const inboxOpened = new Promise<void>((resolve) => {
+    openInbox = resolve;
+  });
+
+  /** A whole number in [0, limit). */
+  const below = (limit: number): number => Math.floor(random.fraction() * limit);
+  const after = (ms: number, task: () => unknown) => clock.after(ms, () => isAlive && task());
+  const sleep = (ms: number) => new Promise<void>((resolve) => after(ms, resolve));
+
+  const connect = (onOpen: () => void): void => {
+    link = broker.plaza.connect({
+      clientId: name,
+      onOpen() {
+        for (const filter of subscriptions.keys()) void link?.subscribe(filter);
+        onOpen();
+      },
+      onFrame({ topic, payload }) {
+        const filter = topic.replace(/^nara\/newspaper\/.*/, "nara/newspaper/#");
+        void inboxOpened.then(
+          () => isAlive && subscriptions.get(filter)?.(fromUtf8(payload), topic),
+        );
+      },
+      onClosed: () => void after(1000 * (5 + below(30)), () => connect(onOpen)),
+    });
+  };
+
+  return {
+    me,
+    random,
+    ledger: createGoLedger(),
+    nowNs: clock.nowNs,
+    nowS: () => secondsOf(clock.nowNs()),
+    below,
+    after,
+    sleep,
+    connect,
+    /** Messages from the plaza wait until then. */
+    openInbox,
+    /** Waits, runs the task to its end, and repeats. */
+    async loop(delayMs: () => number, task: () => unknown): Promise<never> {
+      for (;;) await sleep(delayMs()).then(task);
+    },
+    signText: (text: string) => encodeBase64(keyPair.sign(utf8(text))),
+    signEvent: (event: SyncEvent) => signSyncEvent(event, name, keyPair),
+    /** To be called before `connect`. */
+    subscribe: (filter: string, handler: (text: string, topic: string) => void) =>
+      void subscriptions.set(filter, handler),
+    /** The message is lost while the plaza is closed. */
+    publish: (topic: string, text: string) => void link?.publish(topic, utf8(text), 0),
+    serve(handler: MeshHandler): void {
+      stopServing = transport.serve(handler);
+    },
+    /** A GET, or a POST if there is a body. @returns the response body; undefined after any error */
+    async request(baseUrl: string, path: string, body = ""): Promise<string | undefined> {
+      const method = body === "" ? "GET" : "POST";
+      const headers = new Map(signRequest(me, clock.nowNs(), { method, path }));
+      const request = { method, target: path, headers, body: utf8(body) };
+      const bounds = { deadlineMs: 5000, maxBodyBytes: Infinity };
+      const response = await transport.send(baseUrl, request, bounds);
+      const isOk = isAlive && response.ok && response.value.status === 200;
+      return isOk ? fromUtf8(response.value.body) : undefined;
+    },
+    kill(): void {
+      isAlive = false;
+      stopServing();
+      void link?.close();
+    },
+  };
+}

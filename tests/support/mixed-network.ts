@@ -1,0 +1,153 @@
+/** Six Go naras, three residents and two pages in one network, and the checks that they agree (promise 7). */
+import { expect } from "vitest";
+import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
+import type { Nara } from "../../src/nara/nara.ts";
+import { type GoNara, startGoNara } from "./go-nara/go-nara.ts";
+import { createServer } from "./restartable-server.ts";
+
+export type MixedNetwork = Awaited<ReturnType<typeof startMixedNetwork>>;
+
+export const goNames = ["gala", "gina", "glen", "gopher", "greta", "gus"];
+const residentNames = ["alice", "bob", "carol"];
+const pageNames = ["erin", "frank"];
+const toleranceS = 60;
+
+/** Resolves when all naras have booted. On a joined plaza the Go naras come first, and on our own the residents. */
+export async function startMixedNetwork(plaza: "own" | "joined", seed = "") {
+  const server = createServer({ names: residentNames, hasGuides: plaza === "own", seed });
+  const { clock, network } = server;
+  const goNaras = new Map<string, GoNara>();
+  const pages = new Map<string, Nara>();
+  /** How often each nara has really restarted. */
+  const restarts = new Map<string, number>();
+  /** They left without a chau on the plaza. Go naras can invent restarts of them on their own (go-outages.slow.test.ts). */
+  const vanishedGoNaras = new Set<string>();
+  const firstStartsS = new Map<string, number>();
+  const nowS = (): number => secondsOf(clock.nowNs());
+  const ours = (): readonly Nara[] => [...server.residents(), ...pages.values()];
+
+  const noteStart = (name: string): void => {
+    restarts.set(name, (restarts.get(name) ?? -1) + 1);
+    firstStartsS.set(name, firstStartsS.get(name) ?? nowS());
+  };
+  const startGo = (name: string): void => {
+    noteStart(name);
+    const meshIp = `100.64.0.${goNames.indexOf(name) + 1}`;
+    goNaras.set(name, startGoNara(network, { name, meshIp, seed: `${seed} ${nowS()}` }));
+  };
+  const startServer = async (): Promise<void> => {
+    residentNames.forEach(noteStart);
+    await server.start();
+  };
+  const openPage = (name: string): void => {
+    noteStart(name);
+    pages.set(name, server.openPage(name));
+  };
+  const remove = <Member>(members: Map<string, Member>, name: string): Member => {
+    const member = members.get(name);
+    if (member === undefined) throw new Error(`${name} is not running`);
+    members.delete(name);
+    return member;
+  };
+
+  if (plaza === "own") await startServer();
+  for (const name of goNames) {
+    startGo(name);
+    // Only a Go nara that has booted reports a newcomer. Without that, a plaza of Go naras knows no start at all.
+    await clock.pass({ seconds: plaza === "joined" && name === goNames[0] ? 160 : 7 });
+  }
+  if (plaza === "joined") await clock.pass({ minutes: 4 }).then(startServer);
+  pageNames.forEach(openPage);
+  await clock.pass({ minutes: 11 });
+
+  /** The uptime of a nara by the name of each observer. */
+  const uptimesOf = (name: string): Record<string, number> =>
+    Object.fromEntries([
+      ...[...goNaras.values()].map((go) => [go.name, Number(go.figuresOf(name).total_uptime)]),
+      ...ours().map((nara) => [nara.name, nara.runtime.lives.lifeOf(name).totalUptimeS]),
+    ]);
+
+  const findDisagreements = (name: string): string[] => {
+    const problems: string[] = [];
+    const uptimes = Object.values(uptimesOf(name));
+    if (Math.max(...uptimes) - Math.min(...uptimes) > toleranceS)
+      problems.push(`uptime of ${name}: ${JSON.stringify(uptimesOf(name))}`);
+    const actual = restarts.get(name) ?? 0;
+    for (const nara of ours()) {
+      const believed = nara.runtime.lives.lifeOf(name).restarts;
+      if (believed !== actual)
+        problems.push(`${nara.name} believes ${believed} restarts of ${name}, not ${actual}`);
+    }
+    for (const go of goNaras.values()) {
+      const counted = go.neighbour(name)?.restarts ?? 0;
+      if (counted > actual && !vanishedGoNaras.has(name))
+        problems.push(`${go.name} counts ${counted} restarts of ${name}, not ${actual}`);
+    }
+    return problems;
+  };
+
+  const expectAgreement = (): void => {
+    expect.soft([...restarts.keys()].flatMap(findDisagreements)).toEqual([]);
+    expect(network.errors).toEqual([]);
+  };
+
+  /** Lets a Go nara or a page propose. @returns the ids of the voters, once all Go naras have stored the checkpoint */
+  const makeCheckpoint = async (name: string): Promise<readonly string[]> => {
+    const proposedAtS = nowS();
+    goNaras.get(name)?.proposeCheckpoint();
+    const proposed = await pages.get(name)?.proposeCheckpoint();
+    expect.soft(proposed?.ok, name).not.toBe(false);
+    const stored = () =>
+      [...goNaras.values()].map((go) => go.ledger.latestCheckpoint(name)?.payload);
+    const isStored = () => stored().every((payload) => (payload?.as_of_time ?? 0n) >= proposedAtS);
+    while (!isStored() && nowS() < proposedAtS + 125) await clock.pass({ seconds: 5 });
+    expect.soft(isStored(), `the checkpoint of ${name}`).toBe(true);
+    return stored()[0]?.voter_ids?.slice(1) ?? [];
+  };
+
+  return {
+    server,
+    clock,
+    goNaras,
+    restarts,
+    startGo,
+    makeCheckpoint,
+    expectAgreement,
+    killGo(name: string): void {
+      vanishedGoNaras.add(name);
+      remove(goNaras, name).kill();
+    },
+    async stopGo(name: string): Promise<void> {
+      if (!server.broker.clients().includes(name)) vanishedGoNaras.add(name);
+      await Promise.all([remove(goNaras, name).stop(), clock.pass({ seconds: 6 })]);
+    },
+    closePage: (name: string) => server.closePage(remove(pages, name)),
+    /** Kills the server half a minute after its last backup. */
+    async crashServer(): Promise<void> {
+      await server.write();
+      await clock.pass({ seconds: 30 });
+      await server.crash();
+    },
+    startServer,
+    /** For a nara that has never been down. */
+    expectFullUptime(name: string): void {
+      const ageS = nowS() - (firstStartsS.get(name) ?? 0);
+      expect.soft(Math.min(...Object.values(uptimesOf(name)))).toBeGreaterThan(ageS - toleranceS);
+    },
+    /** Everybody agrees, checkpoints succeed in both directions, and the count goes on after them. */
+    async expectRecovery(): Promise<void> {
+      expectAgreement();
+      const proposers = [...[...goNaras.keys()].slice(-2), ...pages.keys()];
+      const goIds = new Set([...goNaras.values()].map(({ id }) => id));
+      const voters: string[] = [];
+      for (const name of proposers) voters.push(...(await makeCheckpoint(name)));
+      expect.soft(new Set(voters.map((id) => goIds.has(id))).size, "kinds of voters").toBe(2);
+      const lowestUptime = (name: string) => Math.min(...Object.values(uptimesOf(name)));
+      const before = proposers.map(lowestUptime);
+      await clock.pass({ minutes: 3 });
+      expectAgreement();
+      for (const [index, name] of proposers.entries())
+        expect.soft(lowestUptime(name) - (before[index] ?? 0), name).toBeGreaterThan(120);
+    },
+  };
+}
