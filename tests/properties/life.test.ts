@@ -119,7 +119,7 @@ test("an observer that forgets its evidence believes the fold of all of it, what
   );
 });
 
-test("no report changes a life that has been watched for ten minutes", () => {
+test("after ten minutes, reports can only shorten the grace period of a life", () => {
   const anyS = fc.integer({ min: startMs / 1000 - 5000, max: startMs / 1000 + 5000 });
   const anyReport = fc.oneof(
     fc.tuple(anyS, fc.constantFrom("ONLINE", "OFFLINE", "MISSING")).map((one) => changeAt(...one)),
