@@ -2,6 +2,7 @@
  * Signs the reports that the ledger lacks (life/reports.ts). Only zines carry them. So a nara without a
  * mesh address makes none, and neither does a page with guides, because they report the same.
  */
+import { nsOfS } from "../../base/nanoseconds.ts";
 import { observation } from "../../events/observation.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { foldInput } from "../../life/lives.ts";
@@ -17,6 +18,11 @@ import { zineSpanNs } from "../../sync/zine.ts";
 
 /** Signing takes a millisecond, and one zine can say that hundreds of invented naras have come or left. */
 const maxReportsAtOnce = 15;
+/**
+ * Go naras store 20 reports per observer and subject, and need all since the last checkpoint. So untrusted events are
+ * corrected only up to this number of reports, or a Sybil identity could make the observer evict its true ones.
+ */
+const maxReportsWithCorrections = 8;
 /** By then, a nara has fetched what others know about starts and restarts. */
 const informedAfterMs = 150_000;
 
@@ -49,10 +55,15 @@ export function createReporter(nara: ServiceContext) {
       : [];
     // Anybody can date an unproven checkpoint, so the report that follows it waits for later liveness evidence.
     const goReports = reportsInLedger(ledger, subject, life.summary.lastSeenMs);
+    const checkpointNs = nsOfS(reports.checkpoint?.payload.as_of_time ?? 0n);
+    const own = reports.observations.filter(
+      ({ emitter, tsNs }) => emitter === me.name && tsNs > checkpointNs,
+    );
+    const mayCorrect = own.length < maxReportsWithCorrections;
     // Go naras may not have received an untrusted report. Those that have believe it, so both views must be right.
     const missing =
       missingChange(life, reports, isGuide(), unknownTimes) ??
-      missingChange(life, goReports, isGuide(), unknownTimes) ??
+      (mayCorrect ? missingChange(life, goReports, isGuide(), unknownTimes) : undefined) ??
       (isInformed ? (missingRestart(life, reports) ?? missingStart(life, reports)) : undefined);
     if (missing === undefined) return false;
     const { fields, atNs } = missing;
