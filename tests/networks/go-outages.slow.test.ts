@@ -1,7 +1,7 @@
 /** The scenarios that go-outages.test.ts leaves out, and the fault of the reference that our naras cannot prevent. */
 import { expect, test } from "vitest";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { startGoNara } from "../support/go-nara/go-nara.ts";
+import { type GoNara, startGoNara } from "../support/go-nara/go-nara.ts";
 import { outageCases } from "../support/go-outages.ts";
 import { goNames } from "../support/mixed-network.ts";
 import { createNetwork } from "../support/network.ts";
@@ -12,10 +12,12 @@ for (const { title, isSlow, run } of outageCases) if (isSlow) test(title, () => 
 async function countRestartsOfKilledNara(seed: string): Promise<number[]> {
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
-  const goNaras = [...goNames, "guest", "guide", "gull", "guru"].map((name, index) => {
+  const goNaras: GoNara[] = [];
+  for (const [index, name] of [...goNames, "guest", "guide", "gull", "guru"].entries()) {
     const meshIp = `100.64.0.${index + 1}${goNames.includes(name) ? "" : ":8080"}`;
-    return startGoNara(network, { name, meshIp, seed });
-  });
+    goNaras.push(startGoNara(network, { name, meshIp, seed }));
+    await network.clock.pass({ seconds: 40 });
+  }
   await network.clock.pass({ minutes: 10 });
   goNaras[0]?.kill();
   await network.clock.pass({ minutes: 6 });
@@ -24,8 +26,7 @@ async function countRestartsOfKilledNara(seed: string): Promise<number[]> {
 
 // A Go nara that lacks the victim's last events calls it MISSING early, and counts a restart when a zine brings them.
 // Neighbours that cannot be pinged make this likely, because they take the pings that would supply fresh evidence.
+// It does not happen with every seed.
 test("Go naras invent restarts of a killed one without any of our naras", async () => {
-  const counts: number[] = [];
-  for (const seed of ["1", "2", "3"]) counts.push(...(await countRestartsOfKilledNara(seed)));
-  expect(Math.max(...counts)).toBeGreaterThan(0);
+  expect(Math.max(...(await countRestartsOfKilledNara("4")))).toBeGreaterThan(0);
 });

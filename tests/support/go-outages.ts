@@ -63,8 +63,9 @@ const scenarios = {
     await network.crashServer();
     await network.clock.pass({ minutes: 2 });
     await network.startServer();
-    await network.clock.pass({ seconds: 40 });
-    await goRestart(4, "stopGo")(network);
+    // By then it has answered the residents. A howdy that follows its own chau would count as a restart.
+    await network.clock.pass({ seconds: 45 });
+    await goRestart(0, "stopGo")(network);
   },
   async "a Go restart during a server outage"(network) {
     await network.crashServer();

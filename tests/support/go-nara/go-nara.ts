@@ -63,6 +63,7 @@ export function startGoNara(network: Network, options: GoNaraOptions) {
       plaza.sayChau();
       await mesh.gossip();
       await go.sleep(500);
+      plaza.sayChau();
       go.kill();
     },
   };
