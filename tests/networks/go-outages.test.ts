@@ -34,7 +34,7 @@ test("false reports cannot make a resident evict its true ones, which Go naras n
   const trueReports = ownReports();
   const liar = inventedNara("mallory", crypto);
   broker.inject("nara/plaza/hey_there", liar.heyThere(clock.nowNs()));
-  const lie = { subject: "bob", type: "status-change", online_state: "MISSING" };
+  const lie = { subject: "bob", type: "status-change", online_state: "MISSING", importance: 2n };
   for (let count = 0; count < 25; count++) {
     await clock.pass({ seconds: 35 });
     lives.takeContact("bob", msOf(clock.nowNs()));

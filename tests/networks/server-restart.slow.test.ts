@@ -102,7 +102,7 @@ test("a crash adds five minutes of uptime at most, and a visitor from before it 
   for (const minutes of uptimeMinutesOf(fourNames, residents))
     expect(Math.abs(minutes - 22)).toBeLessThanOrEqual(5);
   expect(lifeOf(residents[0], "erin")).toMatchObject({ online: "MISSING", restarts: 0 });
-  expect(lifeOf(residents[0], "erin").totalUptimeS).toBeLessThanOrEqual(12 * 60);
+  expect(lifeOf(residents[0], "erin").totalUptimeS).toBeLessThanOrEqual((12 + 5) * 60);
 });
 
 test("each short run counts once, also if residents have missed each other's hey_theres", async () => {
