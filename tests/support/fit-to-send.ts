@@ -50,6 +50,9 @@ function kindFaults(topic: string, message: JsonFields, from: string): string[] 
     mustBe(/^[0-9a-f]{32}$/.test(String(message.id)), `id ${message.id}`);
     mustBe(message.svc === svc, `svc ${message.svc} on ${topic}`);
     mustBe(isObject(message[payloadKey]), `no ${payloadKey}`);
+    // The first heartbeat after a silence has no author, so that Go naras count no restart for it.
+    const { actor, reason } = isObject(message.social) ? message.social : {};
+    if (reason === "still-here" && actor === from && message.emitter === undefined) return faults;
     mustBe(message.emitter === from, `emitter ${message.emitter}`);
     mustBe(isSignature(message.sig), "unsigned");
   } else if (topic === "nara/plaza/howdy") {

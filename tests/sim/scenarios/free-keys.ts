@@ -1,7 +1,7 @@
 import { secondsOf } from "../../../src/nara/base/nanoseconds.ts";
 import type { Guide } from "../../../src/nara/base/ports.ts";
 import { voterTolerance } from "../../../src/nara/events/checkpoint.ts";
-import { latestCheckpointOf } from "../../../src/nara/ledger/queries.ts";
+import { latestCheckpointOf, provenOnly } from "../../../src/nara/ledger/queries.ts";
 import type { Life } from "../../../src/nara/life/lives.ts";
 import { createFreeKeys } from "../free-keys.ts";
 import { doAgree } from "../judge.ts";
@@ -69,8 +69,10 @@ export const freeKeys = scenario("free-keys", {
     await world.pass({ seconds: 5 });
     for (const observer of honest) {
       const { ledger } = observer.instance().runtime;
-      const isFooled = [...liars.names].some((name) => latestCheckpointOf(ledger, name));
-      expect(!isFooled, `${observer.name} has no checkpoint that only free keys have signed`);
+      const isFooled = [...liars.names].some((name) =>
+        latestCheckpointOf(provenOnly(ledger), name),
+      );
+      expect(!isFooled, `${observer.name} believes no checkpoint that only free keys have signed`);
     }
     for (let round = 0; round < rounds; round++) {
       for (let count = 0; count < victimsPerRound; count++) {
