@@ -112,6 +112,8 @@ export function createServer(options: ServerOptions = {}) {
         device: `${name}${seed}`,
         plaza,
         meshIp: addressOf(name),
+        // Like the real tunnel, it keeps its address while the relay is down.
+        wrapMesh: (transport) => ({ ...transport, address: () => addressOf(name) }),
         guides: hasGuides ? keysOf("soul") : [],
         checkpointSchedule: "when-asked",
       });

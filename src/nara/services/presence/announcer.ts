@@ -89,7 +89,7 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
   const hasGoNeighbours = (): boolean => nara.lives.runningGoNaras().length > 0;
   /** While only the plaza is down, zines keep this nara online for Go naras. */
   const canGossipHeartbeat = (): boolean =>
-    !nara.plaza.isOpen() && nara.mesh.address() !== "" && missedHeartbeats < 2 && hasGoNeighbours();
+    !nara.plaza.isOpen() && nara.mesh.trouble() === "" && missedHeartbeats < 2 && hasGoNeighbours();
   const holdMessages = (evidenceInMs: number): void => {
     evidenceSeenAtMs = Math.max(
       evidenceSeenAtMs,
