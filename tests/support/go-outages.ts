@@ -43,6 +43,7 @@ const scenarios = {
   "a server crash of 20 s": serverOutage(20, "crash"),
   "a server crash of 7 minutes": serverOutage(420, "crash"),
   "a server shutdown of 20 s": serverOutage(20, "stop"),
+  "a server shutdown of 6 minutes": serverOutage(345, "stop"),
   "a server shutdown of 7 minutes": serverOutage(420, "stop"),
   "a broker outage of 20 s": brokerOutage(20),
   "a broker outage of 7 minutes": brokerOutage(420),
@@ -74,6 +75,16 @@ const scenarios = {
     await network.clock.pass({ minutes: 6 });
     await network.startServer();
     await network.clock.pass({ seconds: 50 });
+    network.startGo("gus");
+    await recover(network);
+  },
+  async "a Go crash during a server outage"(network) {
+    await network.crashServer();
+    await network.clock.pass({ minutes: 1 });
+    network.killGo("gus");
+    await network.clock.pass({ minutes: 8 });
+    await network.startServer();
+    await network.clock.pass({ seconds: 80 });
     network.startGo("gus");
     await recover(network);
   },

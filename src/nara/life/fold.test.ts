@@ -100,6 +100,9 @@ test("a Go nara that is online before and after a gap was online during it, and 
   const goNara = { goNaraSinceMs: 0 };
   const returned = lifeAt(62, [born, [60.5, "hey-there"]], [2, 60], goNara);
   expect(returned).toMatchObject({ restarts: 0, uptime: 62 - born[0] });
+  const reported = { ...goNara, reportedAbsencesMs: [40 * minuteMs] };
+  const crashed = lifeAt(62, [born, [61, "hey-there"]], [2, 60], reported);
+  expect(crashed).toMatchObject({ restarts: 1, uptime: 41 - born[0] });
   expect(lifeAt(70, [born], [2, 60], goNara)).toMatchObject({ online: "MISSING", uptime: 5 });
 });
 

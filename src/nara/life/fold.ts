@@ -77,7 +77,7 @@ export interface FoldTime {
   readonly reportedAbsencesMs?: readonly number[];
   /**
    * Since when the observer knows it as a Go nara, Unix ms. Those stay online for each other without the plaza, so
-   * one that is online before and after a gap is presumed to have been online during it.
+   * one that is online before and after a gap is presumed to have been online during it, unless it was reported absent.
    */
   readonly goNaraSinceMs?: number | undefined;
 }
@@ -132,7 +132,7 @@ export function foldLife(
       continue;
     }
     become(afterSilence(life, item.atMs, { ...time, patienceMs: item.patienceMs }));
-    const isPresumedOnline = life.lastSeenMs >= (time.goNaraSinceMs ?? Infinity);
+    const isPresumedOnline = isKnownGoNara(life, time) && nextAbsenceMs(life, time) > item.atMs;
     const hasTimedOut = isSilent(life, item.atMs, item.patienceMs) && !isPresumedOnline;
     if (hasTimedOut) changes.push({ online: "", atMs: graceEndMs(life, time), restart: 0 });
     const next = afterSign(life, item, hasTimedOut, time);
@@ -180,10 +180,20 @@ const isSilent = (life: LifeSummary, untilMs: number, patienceMs: number): boole
 const uptimeUntil = (life: LifeSummary, untilMs: number): number =>
   life.uptimeMs + (isRunning(life) ? Math.max(0, untilMs - life.lastSeenMs) : 0);
 
-function graceEndMs({ lastSeenMs }: LifeSummary, { reportedAbsencesMs }: FoldTime): number {
-  const reportedMs = reportedAbsencesMs?.find((atMs) => atMs > lastSeenMs);
-  return Math.min(lastSeenMs + provenOnlineMs, reportedMs ?? Infinity);
+/** The presumed run of a Go nara lasts until the absence that others have reported during a gap. */
+function graceEndMs(life: LifeSummary, time: FoldTime): number {
+  const absenceMs = nextAbsenceMs(life, time);
+  const isPresumed =
+    isKnownGoNara(life, time) &&
+    time.gaps.some(({ fromMs, toMs }) => fromMs < absenceMs && absenceMs < toMs);
+  return isPresumed ? absenceMs : Math.min(life.lastSeenMs + provenOnlineMs, absenceMs);
 }
+
+const nextAbsenceMs = ({ lastSeenMs }: LifeSummary, time: FoldTime): number =>
+  time.reportedAbsencesMs?.find((atMs) => atMs > lastSeenMs) ?? Infinity;
+
+const isKnownGoNara = ({ lastSeenMs }: LifeSummary, time: FoldTime): boolean =>
+  lastSeenMs >= (time.goNaraSinceMs ?? Infinity);
 
 /** The longest time between `fromMs` and `toMs` without a gap. */
 function longestListeningMs(gaps: readonly ListeningGap[], fromMs: number, toMs: number): number {

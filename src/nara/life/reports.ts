@@ -265,16 +265,21 @@ export function missingChange(
     if (reportedUptime(reports, atMs).isUp !== (online === "ONLINE"))
       return statusChange(online, atMs);
   }
-  // A checkpoint or false reports have stopped the count during the present run. One report answers all of them.
+  // A checkpoint or false reports have stopped the count during the present run.
   const { isUp, atMs: stoppedAtMs } = reportedUptime(reports);
   const hasGoneOn = stoppedAtMs === countedFromMs || stoppedAtMs < summary.lastSeenMs;
   if (summary.online !== "ONLINE" || isUp || !hasGoneOn) return undefined;
-  const refutedMs = absencesIn(reports.observations).findLast((atMs) => atMs < summary.lastSeenMs);
+  const refutedMs = absencesIn(reports.observations).findLast(
+    (atMs) => atMs < Math.min(summary.lastSeenMs, stoppedAtMs + goReportSpreadMs),
+  );
   return statusChange(
     "ONLINE",
     nextWholeSecondMs(Math.max(stoppedAtMs, knownFromMs(refutedMs ?? 0))),
   );
 }
+
+/** Go naras report an absence within this time of each other, so one correction answers all of them. */
+const goReportSpreadMs = 15_000;
 
 /** Go naras sort status changes by whole seconds. */
 const nextWholeSecondMs = (ms: number): number => (Math.floor(ms / 1000) + 1) * 1000;

@@ -80,7 +80,7 @@ export const jobs = {
   recent: () => ({ query: { mode: "recent", size: 100 }, budget: sequential(2) }),
   /** In the background. A zine brings an observation to only some naras. */
   observations: (sinceNs: bigint) => ({
-    query: { mode: "latest", size: 500, kinds: ["observation", "checkpoint"], sinceNs },
+    query: { mode: "latest", size: 500, kinds: kindsFetchedAfterSleep, sinceNs },
     budget: sequential(2),
   }),
 

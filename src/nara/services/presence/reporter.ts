@@ -50,6 +50,7 @@ export function createReporter(nara: ServiceContext) {
     );
     const life = { ...folded, changes };
     const reports = reportsAbout(subject, lives.believedEventsAbout(subject));
+    const knowsOwnGaps = isGuide() && !lives.isGoNara(subject);
     const unknownTimes = lives.isGoNara(subject)
       ? listening.gaps().filter(({ toMs }) => toMs < Infinity)
       : [];
@@ -62,8 +63,8 @@ export function createReporter(nara: ServiceContext) {
     const mayCorrect = own.length < maxReportsWithCorrections;
     // Go naras may not have received an untrusted report. Those that have believe it, so both views must be right.
     const missing =
-      missingChange(life, reports, isGuide(), unknownTimes) ??
-      (mayCorrect ? missingChange(life, goReports, isGuide(), unknownTimes) : undefined) ??
+      missingChange(life, reports, knowsOwnGaps, unknownTimes) ??
+      (mayCorrect ? missingChange(life, goReports, knowsOwnGaps, unknownTimes) : undefined) ??
       (isInformed ? (missingRestart(life, reports) ?? missingStart(life, reports)) : undefined);
     if (missing === undefined) return false;
     const { fields, atNs } = missing;
