@@ -39,7 +39,7 @@ const nsPerS = 1_000_000_000n;
 /**
  * Enough for the events of one resident. As a short memory it fetches few events from the others.
  */
-const residentMemory = { ...memoryProfile("short"), maxEvents: 30_000 };
+const residentMemory = { ...memoryProfile("short"), maxEvents: 50_000 };
 
 /**
  * Runs the server of the residents in its own process. Reports its port when the residents know all
@@ -66,11 +66,12 @@ export async function serveResidents(isSmall: boolean): Promise<void> {
     introduced.add(emitter);
     return true;
   };
-  // All residents get the keys of the authors. Each other event is known to one of them.
+  // Every resident gets the keys of the authors, and two of them get each other event. A nara pages
+  // through the history of only two peers, so any two residents must know enough events.
   const keys = new Set(events.filter(isFirstHeyThere));
   const others = events.filter((event) => !keys.has(event));
   for (const [at, nara] of naras.entries()) {
-    await fill(nara, [...keys, ...others.filter((_, index) => index % residents === at)]);
+    await fill(nara, [...keys, ...others.filter((_, index) => (index + at) % residents < 2)]);
   }
   // The residents start too, and fetch events from each other. A real measurement begins after that.
   const hasRecovered = ({ view }: Nara): boolean => view().mesh.lastRecovery !== null;
