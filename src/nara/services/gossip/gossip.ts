@@ -160,6 +160,8 @@ export const gossipService = builtInService({
       const isPlazaDown = presence.canGossipHeartbeat();
       if (goNaras.size === 0 || mode() === "mqtt") return;
       if (presence.hasJustReturned() && !isPlazaDown) return;
+      // A report is withheld from Go naras until a heartbeat follows it (see `selectSafeForGo`).
+      if (presence.recentReports().some(({ id }) => !pushedIds.has(id))) presence.sendHeartbeat();
       const contents = contentsForGoAt(nara.clock.nowNs());
       const ids = contents
         .filter(({ event }) => event.emitter === nara.me.name)

@@ -274,6 +274,7 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
     /** Others may still regard this nara as absent, and would count a howdy or a zine as a restart. */
     isHoldingMessages: (): boolean => clock.monotonicMs() < evidenceSeenAtMs,
     canGossipHeartbeat,
+    sendHeartbeat: sendEvidence,
     /** A ping event before the first hey_there would hide that this nara has restarted. */
     isFirstHeyThereDelayed: (): boolean => lastHeyThereMs === undefined && evidenceSeenAtMs > 0,
     sayChau,

@@ -163,6 +163,10 @@ export function handleMessages(
     peers.addHint(from, status.meshIp);
   };
 
+  // Go naras that stay connected during a restart of this nara do not repeat their hey_there.
+  for (const name of lives.runningGoNaras())
+    peers.setProven(name, latestHeyThere(name)?.payload.MeshIP ?? "");
+
   neighbourhood.onForgotten(newspaperMemory.forget);
   nara.on(heyThere, onHeyThere);
   nara.on(howdy, (message) => {

@@ -156,6 +156,7 @@ export const presenceService = builtInService({
       },
       recentReports: reporter.recent,
       canGossipHeartbeat: announcer.canGossipHeartbeat,
+      sendHeartbeat: announcer.sendHeartbeat,
       /** This nara has missed messages until a moment ago, and asks others for them now. */
       hasJustReturned,
       /** False while booting, after waking, during quiet hours, and in read-only mode. */
