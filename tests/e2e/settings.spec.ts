@@ -67,6 +67,8 @@ test("sync starts with the first change, and turning it off needs a confirmation
   await expect(sync.getByRole("checkbox")).toBeChecked();
   await sync.getByRole("button", { name: "Turn off and delete" }).click();
   await expect(sync).toContainText("Everything stays on this device");
-  await sync.getByRole("checkbox").check();
+  // The switch changes only once the worker has confirmed the change, which is too late for `check`.
+  await sync.getByRole("checkbox").click();
+  await expect(sync.getByRole("checkbox")).toBeChecked();
   await expect(sync).toContainText("Backed up just now");
 });
